@@ -9,11 +9,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.spring.autoconfigure.guest.Market.World;
+import io.clusterboot.spring.autoconfigure.guest.RandomShutdown.Pool;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -25,13 +27,16 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.context.support.DefaultLifecycleProcessor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks that {@link RandomProgram correct programs} get the same results in a cluster as
- * without one, with bounded loads and memory. {@code -Dprograms.seed} repeats a run, and
- * {@code -Dprograms.count} sets the number of programs.
+ * without one, and those of a {@link Deviations model}, with bounded loads and memory.
+ * {@code -Dprograms.seed} repeats a run, and {@code -Dprograms.count} sets the number of
+ * programs.
  */
 @Tag("slow")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -39,13 +44,9 @@ class CorrectProgramTests {
 
 	private static final int REPLICAS = 2;
 
-	private static final int STEPS = 150;
+	private static final int STEPS = 200;
 
-	/**
-	 * The loads that one write of a key may cost each replica: for the eviction and for
-	 * its repetition, each once in a running transaction and once after it.
-	 */
-	private static final int LOADS_FOR_A_WRITE = 4;
+	private static final int CATALOGS = 80;
 
 	private final Deque<ConfigurableApplicationContext> started = new ArrayDeque<>();
 
@@ -76,9 +77,14 @@ class CorrectProgramTests {
 		clustered.run(STEPS);
 		System.gc();
 		long images = world.images.stream().filter((image) -> !image.refersTo(null)).count();
+		clustered.reviseCatalogs(CATALOGS);
 		clustered.settle();
+		clustered.checkCatalogs();
+		clustered.shutDown();
 
 		SoftAssertions checks = new SoftAssertions();
+		checks.assertThat(clustered.deviations.list()).as("deviations from the model").isEmpty();
+		checks.assertThat(alone.deviations.list()).as("deviations from the model without a cluster").isEmpty();
 		checks
 			.assertThat(IntStream.range(0, alone.results.size())
 				.filter((index) -> !alone.results.get(index).equals(clustered.results.get(index)))
@@ -91,7 +97,8 @@ class CorrectProgramTests {
 		checks.assertThat(world.loadsOf("prices"))
 			.as("loads of a cache with %d writes, which are %s without a cluster", clustered.writes,
 					aloneWorld.loadsOf("prices"))
-			.hasValueLessThanOrEqualTo(REPLICAS * (RandomProgram.ITEMS + LOADS_FOR_A_WRITE * clustered.writes));
+			.hasValueLessThanOrEqualTo(
+					REPLICAS * (RandomProgram.ITEMS + RandomProgram.LOADS_FOR_A_WRITE * clustered.writes));
 		checks.assertThat(images).as("values in memory, of caches with 10 each").isLessThanOrEqualTo(REPLICAS * 20);
 		checks.assertThat(clustered.mostSynchronizations)
 			.as("synchronizations of a long transaction")
@@ -116,11 +123,17 @@ class CorrectProgramTests {
 		AnnotationConfigApplicationContext replica = new AnnotationConfigApplicationContext();
 		TestPropertyValues
 			.of("clusterboot.host=127.0.0.1", "clusterboot.port=0",
-					"clusterboot.cache.names=prices,names,marker,images", "clusterboot.entities.timeout=1m")
+					"clusterboot.cache.names=prices,names,marker,images,catalog*", "clusterboot.entities.timeout=1m")
 			.and(properties)
 			.applyTo(replica);
 		replica.registerBean(World.class, () -> world);
 		replica.register(Market.class);
+		Stream.of(Pool.values()).forEach((pool) -> pool.register(replica));
+		// A phase must outlast the checks that a running task waits for
+		DefaultLifecycleProcessor phases = new DefaultLifecycleProcessor();
+		phases.setTimeoutPerShutdownPhase(RandomProgram.TIMEOUT.multipliedBy(3).toMillis());
+		replica.registerBean(AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME, DefaultLifecycleProcessor.class,
+				() -> phases);
 		this.started.addFirst(replica);
 		replica.refresh();
 		return replica;

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +27,7 @@ import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfigu
 import io.clusterboot.spring.autoconfigure.ownership.ClusterLocksAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
+import reactor.core.publisher.Mono;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.SerializationContext;
@@ -40,6 +42,7 @@ import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -50,15 +53,19 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
+import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 
-import static org.mockito.Mockito.mock;
+import static io.clusterboot.spring.autoconfigure.guest.RandomProgram.cache;
 
 /** An ordinary application with caches, transactions, events, locks and entities. */
 @EnableCaching
 @EnableTransactionManagement
-@Import(Market.RunningAuction.class)
+@Import({ Market.RunningAuction.class, Customers.class })
 @ImportAutoConfiguration({ SslAutoConfiguration.class, JacksonAutoConfiguration.class, ClusterAutoConfiguration.class,
 		ClusterMessagingAutoConfiguration.class, ClusterTopicsAutoConfiguration.class,
 		ClusterCacheAutoConfiguration.class, ClusterEventsAutoConfiguration.class,
@@ -68,14 +75,26 @@ class Market {
 
 	final List<Sold> sales = new CopyOnWriteArrayList<>();
 
+	private final List<Revised> revisions = new CopyOnWriteArrayList<>();
+
+	int revisionsOf(String catalog) {
+		return Collections.frequency(this.revisions, new Revised(catalog));
+	}
+
+	@EventListener
+	void on(Revised event) {
+		this.revisions.add(event);
+	}
+
 	@EventListener
 	void on(Sold event) {
 		this.sales.add(event);
 	}
 
 	@Bean
-	CacheManager cacheManager() {
-		CaffeineCacheManager manager = new CaffeineCacheManager("prices", "names", "marker");
+	CacheManager cacheManager(World world) {
+		CaffeineCacheManager manager = new CaffeineCacheManager();
+		manager.registerCustomCache("quotes", world.quotes.getNativeCache());
 		manager.registerCustomCache("images", Caffeine.newBuilder().maximumSize(10).executor(Runnable::run).build());
 		return manager;
 	}
@@ -88,7 +107,7 @@ class Market {
 
 	@Bean
 	ReactiveTransactionManager reactiveTransactionManager() {
-		return mock();
+		return new ReactiveTransactions();
 	}
 
 	@Bean
@@ -121,13 +140,30 @@ class Market {
 
 		final Set<String> closed = ConcurrentHashMap.newKeySet();
 
+		final Map<String, List<String>> baskets = new ConcurrentHashMap<>();
+
+		final Map<String, Integer> discounts = new ConcurrentHashMap<>();
+
+		/** Stands for a cache on a server. */
+		final CaffeineCache quotes = new CaffeineCache("quotes", Caffeine.newBuilder().build());
+
 		World(int items) {
+			this.jdbc.execute("create table wallet (id varchar primary key, cents int)");
 			this.jdbc
 				.execute("create table price as select x as item, 100 as cents from system_range(0, " + items + ")");
 		}
 
 		AtomicInteger loadsOf(String cache) {
 			return this.loads.computeIfAbsent(cache, (absent) -> new AtomicInteger());
+		}
+
+		int balanceOf(String customer) {
+			return this.jdbc.queryForObject("select coalesce(max(cents), 0) from wallet where id = ?", Integer.class,
+					customer);
+		}
+
+		String quote(String customer, int article) {
+			return (100 + article - this.discounts.getOrDefault(customer, 0)) + " cents for " + customer;
 		}
 
 		int select(int item) {
@@ -179,6 +215,37 @@ class Market {
 
 	@ClusterWide
 	record Sold(String customer, BigDecimal price, Map<String, Object> details) {
+	}
+
+	@ClusterWide
+	record Revised(String catalog) {
+	}
+
+	/** Its transactions have no resource. */
+	@SuppressWarnings("serial")
+	static class ReactiveTransactions extends AbstractReactiveTransactionManager {
+
+		@Override
+		protected Object doGetTransaction(TransactionSynchronizationManager manager) {
+			return new Object();
+		}
+
+		@Override
+		protected Mono<Void> doBegin(TransactionSynchronizationManager manager, Object transaction,
+				TransactionDefinition definition) {
+			return Mono.empty();
+		}
+
+		@Override
+		protected Mono<Void> doCommit(TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
+			return Mono.empty();
+		}
+
+		@Override
+		protected Mono<Void> doRollback(TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
+			return Mono.empty();
+		}
+
 	}
 
 	/** A key as Lombok or Kotlin write it. */

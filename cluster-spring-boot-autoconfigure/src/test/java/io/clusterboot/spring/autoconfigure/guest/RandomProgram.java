@@ -25,6 +25,7 @@ import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.autoconfigure.guest.Market.Auction;
 import io.clusterboot.spring.autoconfigure.guest.Market.Prices;
+import io.clusterboot.spring.autoconfigure.guest.Market.Revised;
 import io.clusterboot.spring.autoconfigure.guest.Market.Sku;
 import io.clusterboot.spring.autoconfigure.guest.Market.Sold;
 import io.clusterboot.spring.autoconfigure.guest.Market.World;
@@ -50,9 +51,17 @@ final class RandomProgram {
 
 	static final int ITEMS = 20;
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(20);
+	/**
+	 * The loads that one write of a key may cost each replica: for the eviction and for
+	 * its repetition, each once in a running transaction and once after it.
+	 */
+	static final int LOADS_FOR_A_WRITE = 4;
+
+	static final Duration TIMEOUT = Duration.ofSeconds(20);
 
 	final List<String> results = new ArrayList<>();
+
+	final Deviations deviations = new Deviations();
 
 	/** Each key that a write has concerned. */
 	int writes;
@@ -66,6 +75,8 @@ final class RandomProgram {
 	private final SplittableRandom seeds;
 
 	private final Map<String, Lock> localLocks = new ConcurrentHashMap<>();
+
+	private final List<RandomCatalog> catalogs = new ArrayList<>();
 
 	private SplittableRandom random;
 
@@ -86,12 +97,15 @@ final class RandomProgram {
 				this.results.add(step + ": " + run(step, anyReplica(), "lot-" + index));
 			}
 			catch (Exception | StackOverflowError ex) {
+				ex.printStackTrace(System.out);
 				this.results.add(step + " fails with " + ex.getClass().getSimpleName());
 			}
 		}
 	}
 
 	private Object run(Step step, ApplicationContext replica, String id) throws Exception {
+		Choices any = new Choices(this.random);
+		CustomerSteps customers = new CustomerSteps(this.replicas, this.world, this.deviations);
 		return switch (step) {
 			case READ -> inAnyScope(replica, () -> read(replica));
 			case WRITE -> write(replica);
@@ -102,7 +116,33 @@ final class RandomProgram {
 			case LOCKS -> lockInOppositeOrders(replica, anyReplica());
 			case AUCTION -> bid(replica, id);
 			case REACTOR -> chain();
+			case DEPOSIT -> customers.deposit(any, id);
+			case BASKET -> customers.fillBasket(any, id);
+			case QUOTE -> customers.quote(any, id);
 		};
+	}
+
+	/** Only for a cluster, as Spring alone keeps a put that is rolled back. */
+	void reviseCatalogs(int count) {
+		for (int index = 0; index < count; index++) {
+			RandomCatalog catalog = new RandomCatalog(new Choices(this.seeds.split()), "catalog-" + index,
+					this.replicas);
+			this.catalogs.add(catalog);
+			catalog.revise();
+		}
+	}
+
+	void checkCatalogs() {
+		// Each of these follows the earlier events of its publisher
+		this.replicas.forEach((replica) -> replica.publishEvent(new Revised("last")));
+		this.replicas.forEach(
+				(replica) -> awaitValue(() -> replica.getBean(Market.class).revisionsOf("last"), this.replicas.size()));
+		awaitValue(() -> this.catalogs.stream().anyMatch(RandomCatalog::isStale), false);
+		this.catalogs.forEach((catalog) -> catalog.check(this.deviations));
+	}
+
+	void shutDown() throws InterruptedException {
+		new RandomShutdown(new Choices(this.seeds.split()), this.replicas, this.world, this.deviations).run();
 	}
 
 	/** Waits for all delayed reactions, which end with the repetition of an eviction. */
@@ -128,7 +168,7 @@ final class RandomProgram {
 		this.results.add("sales: " + this.replicas.stream().map(RandomProgram::salesOf).distinct().toList());
 	}
 
-	private static <T> T awaitValue(Supplier<T> actual, Object expected) {
+	static <T> T awaitValue(Supplier<T> actual, Object expected) {
 		try {
 			await().pollInterval(Duration.ofMillis(2)).atMost(TIMEOUT).until(() -> actual.get().equals(expected));
 		}
@@ -164,7 +204,7 @@ final class RandomProgram {
 	}
 
 	@SuppressWarnings("unchecked")
-	private <T> T getThenPut(ApplicationContext replica, String name, Object key, Supplier<T> loader) {
+	static <T> T getThenPut(ApplicationContext replica, String name, Object key, Supplier<T> loader) {
 		Cache.ValueWrapper present = cache(replica, name).get(key);
 		if (present != null) {
 			return (T) present.get();
@@ -308,17 +348,17 @@ final class RandomProgram {
 		return choices[this.random.nextInt(choices.length)];
 	}
 
-	private static TransactionTemplate template(ApplicationContext replica) {
+	static TransactionTemplate template(ApplicationContext replica) {
 		return new TransactionTemplate(replica.getBean(PlatformTransactionManager.class));
 	}
 
-	private static Cache cache(ApplicationContext replica, String name) {
+	static Cache cache(ApplicationContext replica, String name) {
 		return replica.getBean(CacheManager.class).getCache(name);
 	}
 
 	enum Step {
 
-		READ, WRITE, LONG_TRANSACTION, CONSTANTS, IMAGES, EVENT, LOCKS, AUCTION, REACTOR
+		READ, WRITE, LONG_TRANSACTION, CONSTANTS, IMAGES, EVENT, LOCKS, AUCTION, REACTOR, DEPOSIT, BASKET, QUOTE
 
 	}
 

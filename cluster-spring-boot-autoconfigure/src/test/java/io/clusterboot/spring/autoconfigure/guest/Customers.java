@@ -1,0 +1,325 @@
+package io.clusterboot.spring.autoconfigure.guest;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.clusterboot.entities.EntityContext;
+import io.clusterboot.entities.EntityLifecycle;
+import io.clusterboot.spring.ClusterEntity;
+import io.clusterboot.spring.autoconfigure.guest.Market.World;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.interceptor.KeyGenerator;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * The entities of a {@link Market} that have state: a balance that each call stores, a
+ * basket that only the passivation stores, and cached quotes.
+ */
+@Import({ Customers.PlainCustomer.class, Customers.TemplateCustomer.class, Customers.Bank.class,
+		Customers.BasketStore.class })
+class Customers {
+
+	@Bean
+	KeyGenerator byMethod() {
+		return (target, method, args) -> method.getName() + Arrays.toString(args);
+	}
+
+	@Bean
+	KeyGenerator byCustomer() {
+		return (target, method, args) -> ((ActiveCustomer) target).getId() + "/" + args[0];
+	}
+
+	/** What begins a transaction. */
+	enum Boundary {
+
+		OWN_ANNOTATION, OWN_TEMPLATE, NAMED_TEMPLATE, SAVEPOINT, HELPER_ANNOTATION, HELPER_TEMPLATE
+
+	}
+
+	/** How a transaction ends. */
+	enum Ending {
+
+		COMMIT, DECLARED_EXCEPTION, CAUGHT_EXCEPTION;
+
+		void reach() {
+			if (this != COMMIT) {
+				throw new IllegalArgumentException("declined");
+			}
+		}
+
+	}
+
+	public record Query(String customer, int article) {
+	}
+
+	interface Customer {
+
+		int balance();
+
+		void deposit(int cents, Boundary boundary, Ending ending) throws IllegalArgumentException;
+
+		void depositWithAnnotation(int cents, Ending ending) throws IllegalArgumentException;
+
+		/** Uses a transaction of another bean, in which no code of the entity runs. */
+		void checkCredit(Boundary boundary, Ending ending) throws IllegalArgumentException;
+
+		List<String> add(String item);
+
+		String quote(int article);
+
+		String quoteByParameter(int targetArticle);
+
+		String quoteByMethod(int article);
+
+		String quoteByCustomer(int article);
+
+		String quoteById(int article);
+
+		String quoteByQuery(Query query);
+
+	}
+
+	interface CustomerWithTemplate extends Customer {
+
+	}
+
+	public abstract static class ActiveCustomer implements Customer, EntityLifecycle {
+
+		@Autowired
+		private World world;
+
+		@Autowired
+		private Bank bank;
+
+		@Autowired
+		private BasketStore store;
+
+		private final List<String> basket = new ArrayList<>();
+
+		private String id;
+
+		private int balance;
+
+		public String getId() {
+			return this.id;
+		}
+
+		TransactionTemplate template() {
+			return this.bank.template();
+		}
+
+		@Override
+		public void activate(EntityContext context) {
+			this.id = context.id();
+			this.balance = this.world.balanceOf(this.id);
+			this.basket.addAll(this.world.baskets.getOrDefault(this.id, List.of()));
+		}
+
+		@Override
+		public void passivate() {
+			this.world.baskets.put(this.id, List.copyOf(this.basket));
+			this.store.unsaved.removeAll(this.basket);
+		}
+
+		@Override
+		public int balance() {
+			return this.balance;
+		}
+
+		@Override
+		@Transactional
+		public void depositWithAnnotation(int cents, Ending ending) {
+			deposit(cents, Boundary.OWN_ANNOTATION, ending);
+			if (ending == Ending.CAUGHT_EXCEPTION) {
+				TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+			}
+		}
+
+		@Override
+		public void deposit(int cents, Boundary boundary, Ending ending) {
+			Runnable work = () -> {
+				this.balance += cents;
+				this.world.jdbc.update("merge into wallet key (id) values (?, ?)", this.id, this.balance);
+				ending.reach();
+			};
+			TransactionTemplate custom = new TransactionTemplate(template().getTransactionManager());
+			attempt(ending, () -> {
+				switch (boundary) {
+					case OWN_ANNOTATION -> work.run();
+					case OWN_TEMPLATE -> template().executeWithoutResult((status) -> work.run());
+					case NAMED_TEMPLATE -> {
+						custom.setName("deposit");
+						custom.executeWithoutResult((status) -> work.run());
+					}
+					case SAVEPOINT -> {
+						custom.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+						template().executeWithoutResult(
+								(outer) -> attempt(ending, () -> custom.executeWithoutResult((inner) -> work.run())));
+					}
+					case HELPER_ANNOTATION -> this.bank.runWithAnnotation(work);
+					case HELPER_TEMPLATE -> this.bank.runWithTemplate(work);
+				}
+			});
+		}
+
+		@Override
+		public void checkCredit(Boundary boundary, Ending ending) {
+			attempt(ending, (boundary == Boundary.HELPER_ANNOTATION) ? () -> this.bank.checkWithAnnotation(ending)
+					: () -> this.bank.checkWithTemplate(ending));
+		}
+
+		private static void attempt(Ending ending, Runnable work) {
+			try {
+				work.run();
+			}
+			catch (IllegalArgumentException declined) {
+				if (ending != Ending.CAUGHT_EXCEPTION) {
+					throw declined;
+				}
+			}
+		}
+
+		@Override
+		public List<String> add(String item) {
+			this.basket.add(item);
+			this.store.unsaved.add(item);
+			return this.basket;
+		}
+
+		@Override
+		@Cacheable("quotes")
+		public String quote(int article) {
+			this.world.loadsOf("quotes").incrementAndGet();
+			return this.world.quote(this.id, article);
+		}
+
+		@Override
+		@Cacheable(cacheNames = "quotes", key = "'article ' + #targetArticle")
+		public String quoteByParameter(int targetArticle) {
+			return quote(targetArticle);
+		}
+
+		@Override
+		@Cacheable(cacheNames = "quotes", keyGenerator = "byMethod")
+		public String quoteByMethod(int article) {
+			return quote(article);
+		}
+
+		@Override
+		@Cacheable(cacheNames = "quotes", keyGenerator = "byCustomer")
+		public String quoteByCustomer(int article) {
+			return quote(article);
+		}
+
+		@Override
+		@Cacheable(cacheNames = "quotes", key = "target.id + '/' + #article")
+		public String quoteById(int article) {
+			return quote(article);
+		}
+
+		@Override
+		@Cacheable(cacheNames = "quotes", key = "#query.customer + '/' + #query.article")
+		public String quoteByQuery(Query query) {
+			return quote(query.article());
+		}
+
+	}
+
+	@ClusterEntity(Customer.class)
+	static class PlainCustomer extends ActiveCustomer {
+
+	}
+
+	@ClusterEntity(CustomerWithTemplate.class)
+	static class TemplateCustomer extends ActiveCustomer implements CustomerWithTemplate {
+
+		private final TransactionTemplate template;
+
+		TemplateCustomer(PlatformTransactionManager manager) {
+			this.template = new TransactionTemplate(manager);
+		}
+
+		@Override
+		TransactionTemplate template() {
+			return this.template;
+		}
+
+	}
+
+	/** The helper bean, which runs transactions with and without a callback. */
+	static class Bank {
+
+		private final TransactionTemplate template;
+
+		Bank(PlatformTransactionManager manager) {
+			this.template = new TransactionTemplate(manager);
+		}
+
+		TransactionTemplate template() {
+			return this.template;
+		}
+
+		@Transactional
+		void runWithAnnotation(Runnable work) {
+			work.run();
+		}
+
+		void runWithTemplate(Runnable work) {
+			this.template.executeWithoutResult((status) -> work.run());
+		}
+
+		@Transactional
+		void checkWithAnnotation(Ending ending) {
+			ending.reach();
+		}
+
+		void checkWithTemplate(Ending ending) {
+			runWithTemplate(ending::reach);
+		}
+
+	}
+
+	/** Stands for the client of a database, and notes what its stop would lose. */
+	static class BasketStore implements SmartLifecycle {
+
+		final Set<String> unsaved = ConcurrentHashMap.newKeySet();
+
+		final CompletableFuture<Set<String>> unsavedAtStop = new CompletableFuture<>();
+
+		volatile int phase;
+
+		@Override
+		public void start() {
+		}
+
+		@Override
+		public void stop() {
+			this.unsavedAtStop.complete(Set.copyOf(this.unsaved));
+		}
+
+		@Override
+		public boolean isRunning() {
+			return !this.unsavedAtStop.isDone();
+		}
+
+		@Override
+		public int getPhase() {
+			return this.phase;
+		}
+
+	}
+
+}
