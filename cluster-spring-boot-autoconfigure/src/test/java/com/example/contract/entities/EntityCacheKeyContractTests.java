@@ -3,6 +3,7 @@ package com.example.contract.entities;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -63,11 +64,11 @@ class EntityCacheKeyContractTests {
 	}
 
 	@Test
-	void generatorThatEncodesTheIdIsCachedUntilItsEviction() {
+	void generatorThatEncodesTheIdMissesNoEviction() {
 		as("ann", (ann) -> {
-			assertCachedUntilEvictionOf("ANN.card", () -> ann.card()[0]);
-			assertCachedUntilEvictionOf("ANN.seat", () -> ann.seat().join());
-			assertCachedUntilEvictionOf("ANN.meal", () -> ann.meal().join());
+			assertFreshAfterEvictionOf("ANN.card", () -> ann.card()[0]);
+			assertFreshAfterEvictionOf("ANN.seat", () -> ann.seat().join());
+			assertFreshAfterEvictionOf("ANN.meal", () -> ann.meal().join());
 		});
 	}
 
@@ -81,9 +82,30 @@ class EntityCacheKeyContractTests {
 		});
 	}
 
+	@Test
+	void keyThatBeginsWithTheIdIsTheOnlyOneAndFindsWhatOthersHavePut() {
+		as("ann", (ann) -> {
+			assertThat(Map.of("ann", ann.status(), "ann:bob", ann.gift("ann", "bob")).keySet())
+				.isEqualTo(((Map<?, ?>) this.caches.getCache("trips").getNativeCache()).keySet());
+			this.caches.getCache("trips").put("ann", "gold");
+			assertThat(ann.status()).isEqualTo("gold");
+		});
+	}
+
+	@Test
+	void twoIdsInOneKeyShareNoResult() {
+		as("ann", (ann) -> assertThat(ann.gift("ann", "bob")).startsWith("ann"));
+		as("bob", (bob) -> assertThat(bob.gift("ann", "bob")).startsWith("bob"));
+	}
+
 	private void assertCachedUntilEvictionOf(String key, Supplier<String> read) {
 		String first = read.get();
 		assertThat(read.get()).isEqualTo(first);
+		assertFreshAfterEvictionOf(key, read);
+	}
+
+	private void assertFreshAfterEvictionOf(String key, Supplier<String> read) {
+		String first = read.get();
 		this.caches.getCache("trips").evict(key);
 		assertThat(read.get()).isNotEqualTo(first);
 	}
@@ -114,6 +136,10 @@ class EntityCacheKeyContractTests {
 
 		String miles(Month month);
 
+		String status();
+
+		String gift(String from, String to);
+
 		String[] card();
 
 		CompletableFuture<String> seat();
@@ -126,11 +152,26 @@ class EntityCacheKeyContractTests {
 	@CacheConfig(cacheNames = "trips")
 	static class FrequentTraveller implements Traveller, EntityLifecycle {
 
+		public Month joined;
+
 		private String id;
 
 		@Override
 		public void activate(EntityContext context) {
 			this.id = context.id();
+			this.joined = new Month(this.id, 1);
+		}
+
+		@Override
+		@Cacheable(key = "target.joined.traveller", sync = true)
+		public String status() {
+			return compute();
+		}
+
+		@Override
+		@Cacheable(key = "#from + ':' + #to")
+		public String gift(String from, String to) {
+			return compute();
 		}
 
 		@Override

@@ -3,7 +3,6 @@ package io.clusterboot.internal.spring.entities;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -24,7 +24,6 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
@@ -41,7 +40,8 @@ final class EntityCaching extends CacheInterceptor {
 
 	private static final SpringObjenesis OBJENESIS = new SpringObjenesis();
 
-	private static final Pattern TARGET = Pattern.compile("(?<![#\\w])(target|getTarget)\\b");
+	/** The literals before and after the first variable part of an expression. */
+	private static final Pattern LITERALS = Pattern.compile("(?:'([^']*)')?[^']*(?:'([^']*)')?");
 
 	private static final int MAX_KEYS = 1000;
 
@@ -52,10 +52,11 @@ final class EntityCaching extends CacheInterceptor {
 
 	private final Set<Method> withoutId = ConcurrentHashMap.newKeySet();
 
-	/** One id has stored under such a declared key what another must not trust. */
-	private final Set<CacheOperation> doubted = ConcurrentHashMap.newKeySet();
+	private final Map<CacheOperation, Boolean> readsFields = new ConcurrentHashMap<>();
 
-	/** Finds the keys that ids share, where they would displace each other's entries. */
+	/** Two ids have produced the same key for these, so it does not encode the id. */
+	private final Set<Method> shared = ConcurrentHashMap.newKeySet();
+
 	private final Map<Object, String> idsByKey = new ConcurrentHashMap<>();
 
 	EntityCaching(CacheInterceptor original, Class<?> type, ConfigurableListableBeanFactory beans) {
@@ -100,19 +101,6 @@ final class EntityCaching extends CacheInterceptor {
 	private record Instance(String id, Map<CacheOperation, Boolean> readsId) {
 	}
 
-	private enum Id {
-
-		/** The key stays as it is. */
-		PRESENT,
-
-		/** The result is stored under both keys, by a {@link ConfirmedCache}. */
-		POSSIBLE,
-
-		/** The key gets the id added. */
-		ABSENT
-
-	}
-
 	private final class Keys extends CacheOperationContext {
 
 		private final Function<Object, Keys> forTarget;
@@ -122,8 +110,6 @@ final class EntityCaching extends CacheInterceptor {
 		private final String id;
 
 		private @Nullable Object generated;
-
-		private @Nullable Object confirming;
 
 		Keys(CacheOperationMetadata metadata, @Nullable Object[] args, Object target, Instance instance) {
 			super(metadata, args, target);
@@ -139,13 +125,15 @@ final class EntityCaching extends CacheInterceptor {
 		}
 
 		/**
-		 * Other beans may evict a key, and would miss a changed one.
+		 * Other code may evict a key that contains the id, and would miss a changed one.
 		 */
 		private boolean mayCache(@Nullable Object result) {
-			if (findId(declaredKey(result), result) != Id.ABSENT) {
+			Object key = declaredKey(result);
+			if (key == null || hasId(key, result)) {
 				return true;
 			}
-			boolean mayChange = Collections.disjoint(EntityCaching.this.writtenByOthers, getCacheNames());
+			boolean mayChange = !mayEncodeId(key, result) && !containsId(key.toString(), Character::isLetterOrDigit)
+					&& Collections.disjoint(EntityCaching.this.writtenByOthers, getCacheNames());
 			if (EntityCaching.this.withoutId.add(getMethod())) {
 				Loggers.ENTITIES.warn(
 						"A cache key lacks the id of its entity: the result of {} {}. Use target.id in the key, or move a result that all ids share to another bean",
@@ -161,10 +149,8 @@ final class EntityCaching extends CacheInterceptor {
 			Object key = declaredKey(result);
 			// the length keeps the texts of keys apart, which remote caches store
 			Object extended = new SimpleKey(getTarget().getClass().getName(), this.id.length(), this.id, key);
-			Id found = findId(key, result);
-			boolean stays = found == Id.PRESENT;
-			this.confirming = (found == Id.POSSIBLE && !(getOperation() instanceof CacheEvictOperation)) ? key : null;
-			if (key != null && this.confirming == null && !(getOperation() instanceof CacheableOperation)
+			boolean stays = key == null || hasId(key, result);
+			if (key != null && !(getOperation() instanceof CacheableOperation)
 					&& !(stays && EntityCaching.this.withoutId.isEmpty())) {
 				// another method or id may have stored the entry in the other form
 				getCaches().forEach((cache) -> doEvict(cache, stays ? extended : key, false));
@@ -178,41 +164,39 @@ final class EntityCaching extends CacheInterceptor {
 			return this.generated;
 		}
 
-		/** Spring generates the key of a read or a put before it asks for these. */
-		@Override
-		protected Collection<? extends Cache> getCaches() {
-			Object key = this.confirming;
-			return (key != null) ? super.getCaches().stream().map((cache) -> new ConfirmedCache(cache, key)).toList()
-					: super.getCaches();
-		}
-
 		private @Nullable Object declaredKey(@Nullable Object result) {
 			return super.generateKey(result);
 		}
 
-		private Id findId(@Nullable Object key, @Nullable Object result) {
-			if (key == null) {
-				// Spring refuses it
-				return Id.PRESENT;
-			}
-			CacheOperation operation = getOperation();
+		/** Whether no other id uses this key as it is. */
+		private boolean hasId(Object key, @Nullable Object result) {
 			String text = key.toString();
-			boolean trusted = !EntityCaching.this.doubted.contains(operation);
-			if (trusted && containsId(text, Character::isDigit)
-					&& this.instance.readsId().computeIfAbsent(operation, (first) -> readsId(key, result))) {
-				return Id.PRESENT;
+			return text.equals(this.id) || (containsId(text, Character::isDigit)
+					&& (this.instance.readsId().computeIfAbsent(getOperation(), (first) -> readsId(key, result))
+							|| beginsWithId(key, text)));
+		}
+
+		/** Several ids can occur in a key by chance, but only one as its first part. */
+		private boolean beginsWithId(Object key, String text) {
+			if (key instanceof SimpleKey || key instanceof List) {
+				return !this.id.contains(",") && text.startsWith(this.id + ",", text.indexOf('[') + 1);
 			}
-			boolean fromEntity = !operation.getKeyGenerator().isEmpty() || TARGET.matcher(operation.getKey()).find();
-			if (trusted && !fromEntity && text.equals(this.id)) {
-				return Id.PRESENT;
+			Matcher literals = LITERALS.matcher(getOperation().getKey());
+			if (!literals.lookingAt()) {
+				return false;
 			}
-			// A key that is one of the arguments may be the id of another entity
+			String start = Objects.toString(literals.group(1), "") + this.id;
+			String separator = literals.group(2);
+			return (separator != null) ? !this.id.contains(separator) && text.startsWith(start + separator)
+					: text.equals(start);
+		}
+
+		/** Whether the id may be in a key in another form, such as a hash. */
+		private boolean mayEncodeId(Object key, @Nullable Object result) {
 			boolean fromId = Stream.of(getArgs()).anyMatch(this::isId) && !Arrays.asList(getArgs()).contains(key);
-			if (containsId(text, Character::isLetterOrDigit) || ((fromEntity || fromId) && !isShared(key))) {
-				EntityCaching.this.doubted.add(operation);
-				return Id.POSSIBLE;
-			}
-			return Id.ABSENT;
+			return (fromId || EntityCaching.this.readsFields.computeIfAbsent(getOperation(),
+					(first) -> differsFor(OBJENESIS.newInstance(getTarget().getClass()), key, result)))
+					&& !isShared(key);
 		}
 
 		private boolean containsId(String text, IntPredicate notNextTo) {
@@ -238,6 +222,10 @@ final class EntityCaching extends CacheInterceptor {
 					field.set(copy, value);
 				}
 			}, (field) -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
+			return differsFor(copy, key, result);
+		}
+
+		private boolean differsFor(Object copy, Object key, @Nullable Object result) {
 			try {
 				return !key.equals(this.forTarget.apply(copy).declaredKey(result));
 			}
@@ -253,8 +241,10 @@ final class EntityCaching extends CacheInterceptor {
 			if (ids.size() >= MAX_KEYS) {
 				ids.clear();
 			}
-			return EntityCaching.this.withoutId.contains(getMethod()) || !(getOperation() instanceof CacheEvictOperation
-					|| ids.computeIfAbsent(List.of(getCacheNames(), key), (first) -> this.id).equals(this.id));
+			if (!ids.computeIfAbsent(List.of(getCacheNames(), key), (first) -> this.id).equals(this.id)) {
+				EntityCaching.this.shared.add(getMethod());
+			}
+			return EntityCaching.this.shared.contains(getMethod());
 		}
 
 		private boolean isId(@Nullable Object value) {
