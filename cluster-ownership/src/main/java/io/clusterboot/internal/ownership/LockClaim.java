@@ -2,6 +2,7 @@ package io.clusterboot.internal.ownership;
 
 import java.util.ConcurrentModificationException;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -69,6 +70,8 @@ public final class LockClaim implements ClaimListener {
 
 	/** Whether the last answer of {@link #isHeld} was false. */
 	private volatile boolean denied;
+
+	private volatile @Nullable Set<LockClaim> doubtful;
 
 	/**
 	 * Prepares a claim.
@@ -200,6 +203,7 @@ public final class LockClaim implements ClaimListener {
 	@Override
 	public synchronized void onLost() {
 		this.lost = true;
+		reportDoubt();
 		if (this.token != 0 && !this.released) {
 			interruptWork();
 			this.runtime.notices()
@@ -213,6 +217,7 @@ public final class LockClaim implements ClaimListener {
 	public synchronized void onRefused() {
 		this.refused = true;
 		this.lost = true;
+		reportDoubt();
 		if (this.token != 0 && !this.released) {
 			interruptWork();
 			this.runtime.notices()
@@ -270,6 +275,7 @@ public final class LockClaim implements ClaimListener {
 		boolean held = this.token != 0 && !this.lost && !this.released;
 		this.stopped = true;
 		this.lost = true;
+		reportDoubt();
 		if (held && this.working && this.thread != null && this.thread != Thread.currentThread()) {
 			this.thread.interrupt();
 		}
@@ -290,6 +296,7 @@ public final class LockClaim implements ClaimListener {
 		hold().onChecked();
 		boolean held = this.runtime.isValid() && !mustEnd();
 		this.denied = !held;
+		reportDoubt();
 		return held;
 	}
 
@@ -299,6 +306,22 @@ public final class LockClaim implements ClaimListener {
 	 */
 	public boolean isGivenUp() {
 		return this.lost || this.denied;
+	}
+
+	/**
+	 * Sets or removes the set to which this lock adds itself if it is given up or
+	 * released.
+	 */
+	public void reportDoubtTo(@Nullable Set<LockClaim> doubtful) {
+		this.doubtful = doubtful;
+		reportDoubt();
+	}
+
+	private void reportDoubt() {
+		Set<LockClaim> doubtful = this.doubtful;
+		if (doubtful != null && (isGivenUp() || this.released)) {
+			doubtful.add(this);
+		}
 	}
 
 	/**
@@ -387,6 +410,7 @@ public final class LockClaim implements ClaimListener {
 				return;
 			}
 			this.released = true;
+			reportDoubt();
 		}
 		this.runtime.release(this.number, null);
 	}

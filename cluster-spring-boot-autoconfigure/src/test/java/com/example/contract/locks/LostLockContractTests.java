@@ -100,6 +100,34 @@ class LostLockContractTests {
 		assertThat(journal()).containsExactly("paused");
 	}
 
+	@Test
+	void aCommitTakesNoLongerWithManyOpenLocks() throws InterruptedException {
+		start("clusterboot.enabled=false");
+		ClusterLocks locks = this.member.getBean(ClusterLocks.class);
+		List<ClusterLock> open = new ArrayList<>(List.of(acquire()));
+		try {
+			long withOne = fastestCommitNanos();
+			while (open.size() < 30_000) {
+				open.add(locks.acquire("item-" + open.size(), Patience.LIMIT));
+			}
+			assertThat(fastestCommitNanos()).isLessThan(5 * withOne);
+		}
+		finally {
+			open.forEach(ClusterLock::close);
+		}
+	}
+
+	private long fastestCommitNanos() {
+		TransactionTemplate transaction = transaction();
+		long fastest = Long.MAX_VALUE;
+		for (int i = 0; i < 100; i++) {
+			long start = System.nanoTime();
+			transaction.execute((status) -> status);
+			fastest = Math.min(fastest, System.nanoTime() - start);
+		}
+		return fastest;
+	}
+
 	private void start(String property) {
 		this.jdbc.execute("create table journal(entry varchar)");
 		this.member = this.members.start(

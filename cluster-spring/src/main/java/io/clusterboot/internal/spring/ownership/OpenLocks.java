@@ -1,9 +1,14 @@
 package io.clusterboot.internal.spring.ownership;
 
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.ownership.LockClaim;
 import io.clusterboot.internal.spring.transactions.Transaction;
@@ -25,12 +30,14 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class OpenLocks implements Transaction.Participant {
 
-	private static final ThreadLocal<Set<LockClaim>> OF_THREAD = ThreadLocal.withInitial(HashSet::new);
+	private static final ThreadLocal<Map<BeanFactory, Claims>> OF_THREAD = ThreadLocal.withInitial(HashMap::new);
 
 	private static final Observer OBSERVER = new Observer();
 
 	private final Set<LockClaim> givenUp = OF_THREAD.get()
+		.values()
 		.stream()
+		.flatMap(Claims::inDoubt)
 		.filter(LockClaim::isGivenUp)
 		.collect(Collectors.toSet());
 
@@ -44,21 +51,50 @@ public final class OpenLocks implements Transaction.Participant {
 	public static Function<LockClaim, Runnable> listener(BeanFactory beans) {
 		SingletonSupplier<Observer> observer = SingletonSupplier.of(() -> OBSERVER.addTo(beans));
 		return (claim) -> {
-			Set<LockClaim> open = OF_THREAD.get();
-			open.add(claim);
+			Map<BeanFactory, Claims> ofThread = OF_THREAD.get();
+			Claims claims = ofThread.computeIfAbsent(beans, (first) -> new Claims());
+			claims.open.add(claim);
+			claim.reportDoubtTo(claims.doubtful);
 			observer.obtain().joinTransaction();
-			return () -> open.remove(claim);
+			return () -> {
+				claim.reportDoubtTo(null);
+				claims.doubtful.remove(claim);
+				claims.open.remove(claim);
+				if (claims.open.isEmpty()) {
+					ofThread.remove(beans, claims);
+				}
+			};
 		};
 	}
 
 	@Override
 	public void beforeCommit() {
-		OF_THREAD.get().stream().filter((claim) -> !this.givenUp.contains(claim)).forEach(LockClaim::confirm);
+		Predicate<LockClaim> guards = (claim) -> !this.givenUp.contains(claim);
+		for (Claims claims : OF_THREAD.get().values()) {
+			claims.open.stream().filter(guards).findFirst().ifPresent(LockClaim::confirm);
+			claims.inDoubt().filter(guards).forEach(LockClaim::confirm);
+		}
 	}
 
 	@Override
 	public void afterCompletion(Transaction.Outcome outcome) {
 		// the holder closes its locks
+	}
+
+	/**
+	 * The locks of one application share a lease, so one stands for all that are not in
+	 * doubt.
+	 */
+	private static final class Claims {
+
+		private final Set<LockClaim> open = new LinkedHashSet<>();
+
+		private final Set<LockClaim> doubtful = ConcurrentHashMap.newKeySet();
+
+		private Stream<LockClaim> inDoubt() {
+			return this.doubtful.stream().filter(this.open::contains);
+		}
+
 	}
 
 	private static final class Observer implements TransactionExecutionListener, BeanPostProcessor {
