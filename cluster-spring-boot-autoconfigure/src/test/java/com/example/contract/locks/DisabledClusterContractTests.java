@@ -32,6 +32,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -122,6 +123,16 @@ class DisabledClusterContractTests {
 	}
 
 	@Test
+	void theWarningNamesThePropertyThatLeavesALookUpToItsFallback(CapturedOutput output) throws InterruptedException {
+		String exclusion = "spring.autoconfigure.exclude=" + ClusterLocalAutoConfiguration.class.getName();
+		this.members.start(Object.class, DISABLED).getBean(ClusterLocks.class).acquire("a", Duration.ZERO).close();
+		assertThat(output).contains(exclusion);
+		new ApplicationContextRunner().withUserConfiguration(Plain.class)
+			.withPropertyValues(DISABLED, exclusion)
+			.run((context) -> assertThat(context.getBeanProvider(ClusterLocks.class).getIfAvailable()).isNull());
+	}
+
+	@Test
 	void aMemberDoesNotUseTheLocksOfADisabledParent() {
 		ApplicationContext parent = this.members.start(Object.class, DISABLED);
 		ApplicationContext member = this.members.start((beans) -> {
@@ -151,6 +162,11 @@ class DisabledClusterContractTests {
 			.havingCause()
 			.isInstanceOfSatisfying(LockNotAcquiredException.class,
 					(failure) -> assertThat(failure.reason()).isEqualTo(reason));
+	}
+
+	@EnableAutoConfiguration
+	static class Plain {
+
 	}
 
 	record Requiring(ClusterLocks locks) {

@@ -92,7 +92,10 @@ public final class IsolationWarnings {
 		Loggers.MEMBERSHIP.atLevel((open || !this.settings.contactPoints().isEmpty()) ? Level.WARN : Level.INFO)
 			.log("All seed nodes are on loopback: {}. Replicas on another machine form a cluster of their own, which also "
 					+ "runs each job. For several machines, list addresses that all of them reach in clusterboot.seed-nodes, "
-					+ "or replace that property with clusterboot.contact-points.jdbc=true", voters);
+					+ "or {}", voters,
+					this.settings.contactPoints().isEmpty()
+							? "replace that property with clusterboot.contact-points.jdbc=true"
+							: "remove that property, because the node has contact points");
 	}
 
 	void checkAddress() {

@@ -99,7 +99,7 @@ class IsolationWarningsTests {
 		new IsolationWarnings(settings, this.machine, false).checkSeedNodes(environment);
 		assertThat(output.getAll().lines()).filteredOn((line) -> line.contains("All seed nodes are on loopback"))
 			.hasSize(level.isEmpty() ? 0 : 1)
-			.allMatch((line) -> line.contains(level));
+			.allMatch((line) -> line.contains(level) && line.contains("jdbc=true") != contactPoints);
 	}
 
 	@Test
