@@ -60,6 +60,7 @@ import org.springframework.transaction.reactive.AbstractReactiveTransactionManag
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.validation.annotation.Validated;
@@ -98,7 +99,7 @@ class EntityRollbackContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "template", "manager", "savepoint", "commit", "operator", "callback", "thread",
-			"named template", "savepoint in a callback" })
+			"named template", "savepoint in a callback", "named operator", "object for a template" })
 	void rollbackInsideAMethodDiscardsQuietly(String way, CapturedOutput output) {
 		assertThat(this.basket.addAndRollBack(way)).isEqualTo(2);
 		assertThat(this.basket.size()).isZero();
@@ -107,14 +108,14 @@ class EntityRollbackContractTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "proxy of a bean", "template of a bean", "interface of a bean" })
+	@ValueSource(strings = { "proxy of a bean", "template of a bean", "interface of a bean", "event for a bean" })
 	void rollbackOfAnotherBeanKeepsTheInstance(String way) {
 		this.basket.addAndRollBack(way);
 		assertThat(this.basket.size()).isEqualTo(2);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "callback", "thread", "named template" })
+	@ValueSource(strings = { "callback", "thread", "named template", "named operator", "object for a template" })
 	void rollbackBeforeAnyChangeKeepsUnsavedFields(String way) {
 		this.basket.rollBackAndAdd(way);
 		assertThat(this.basket.size()).isEqualTo(2);
@@ -131,16 +132,37 @@ class EntityRollbackContractTests {
 				kept.addAndRollBack("callback");
 				kept.addAndRollBack("thread");
 				assertThat(kept.size()).isEqualTo(2);
+				kept.addAndRollBack("template of a bean");
+				assertThat(kept.size()).as("each template counts for an entity that has one").isZero();
 			});
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "true, 1", "false, 1", "true, 10000" })
-	void changeDeepInTheFieldsIsDiscardedWithTheTransactionOfAHelper(boolean annotated, int rows) {
+	void changeDeepInTheFieldsIsDiscardedWithTheTransactionOfAHelper(boolean annotated, int rows,
+			CapturedOutput output) {
 		Ledger ledger = this.entities.get(Ledger.class, annotated + "/" + rows);
 		ledger.open(rows);
 		ledger.bookAndFail(100, annotated);
+		if (rows > 1000) {
+			assertThat(output).contains("[entities.fields-unknown]");
+		}
 		assertThat(ledger.total()).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "steps", "state" })
+	void changeDuringTheTransactionOfAnyBeanDiscards(String way) {
+		Ledger ledger = this.entities.get(Ledger.class, way);
+		ledger.open(1);
+		ledger.failIn(way);
+		assertThat(ledger.total()).isZero();
+	}
+
+	@Test
+	void helperThatIsNoBeanKeepsUnchangedFields() {
+		Visits visits = this.entities.get(Visits.class, "plain");
+		assertThat(List.of(visits.checkAndCount(), visits.checkAndCount())).containsExactly(1, 2);
 	}
 
 	@Test
@@ -273,6 +295,8 @@ class EntityRollbackContractTests {
 
 		private final TransactionalOperator operator;
 
+		private final TransactionalOperator namedOperator;
+
 		private final Stock stock;
 
 		private final Journal journal;
@@ -287,6 +311,9 @@ class EntityRollbackContractTests {
 		OpenBasket(DataSource database, Reactive reactive, Stock stock, Journal journal) {
 			this.template = new TransactionTemplate(new DataSourceTransactionManager(database));
 			this.operator = TransactionalOperator.create(reactive);
+			DefaultTransactionDefinition named = new DefaultTransactionDefinition();
+			named.setName("add");
+			this.namedOperator = TransactionalOperator.create(reactive, named);
 			this.stock = stock;
 			this.journal = journal;
 		}
@@ -347,6 +374,11 @@ class EntityRollbackContractTests {
 				case "thread" -> CompletableFuture.runAsync(this::rollBack).join();
 				case "operator" ->
 					this.operator.execute((status) -> Mono.fromRunnable(status::setRollbackOnly)).blockLast();
+				case "named operator" ->
+					this.namedOperator.execute((status) -> Mono.fromRunnable(status::setRollbackOnly)).blockLast();
+				case "object for a template" -> this.stock.tryToSave(List.of(this.size));
+				case "event for a bean" ->
+					assertThatThrownBy(() -> this.stock.append(new Added("tea"))).hasMessage("tea");
 				case "compensation" -> {
 					rollBack();
 					this.template.executeWithoutResult((status) -> this.journal.lines.add("noted"));
@@ -502,6 +534,8 @@ class EntityRollbackContractTests {
 
 		void bookAndFail(int amount, boolean annotated);
 
+		void failIn(String way);
+
 		int total();
 
 	}
@@ -510,6 +544,8 @@ class EntityRollbackContractTests {
 	static class OpenLedger implements Ledger {
 
 		private final Map<Integer, Row> rows = new HashMap<>();
+
+		private final byte[] marks = new byte[20_000];
 
 		@Autowired
 		private Stock stock;
@@ -529,10 +565,57 @@ class EntityRollbackContractTests {
 		}
 
 		@Override
+		public void failIn(String way) {
+			if (way.equals("steps")) {
+				this.stock.runAndRollBack(List.of(() -> this.marks[this.marks.length - 1]++));
+			}
+			else {
+				this.stock.raiseAndRollBack(this.rows.get(0));
+			}
+		}
+
+		@Override
 		public int total() {
 			return this.rows.values().stream().mapToInt((row) -> row.amount().get()).sum();
 		}
 
+	}
+
+	interface Visits {
+
+		int checkAndCount();
+
+	}
+
+	@ClusterEntity(Visits.class)
+	static class CountedVisits implements Visits {
+
+		private final Check check;
+
+		private int count;
+
+		CountedVisits(PlatformTransactionManager transactionManager) {
+			this.check = new Check(new TransactionTemplate(transactionManager));
+		}
+
+		@Override
+		public int checkAndCount() {
+			this.check.template().executeWithoutResult(TransactionStatus::setRollbackOnly);
+			return ++this.count;
+		}
+
+	}
+
+	record Check(TransactionTemplate template) {
+	}
+
+	interface Event {
+
+		String item();
+
+	}
+
+	record Added(String item) implements Event {
 	}
 
 	record Row(AtomicInteger amount) {
@@ -577,6 +660,26 @@ class EntityRollbackContractTests {
 
 		void inTemplate(Runnable work) {
 			new TransactionTemplate(this.transactionManager).executeWithoutResult((status) -> work.run());
+		}
+
+		@Transactional(JDBC)
+		void append(Event event) {
+			reserve(event.item());
+		}
+
+		@Transactional(JDBC)
+		void runAndRollBack(List<Runnable> steps) {
+			steps.forEach(Runnable::run);
+			TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+		}
+
+		@Transactional(JDBC)
+		void raiseAndRollBack(Row row) {
+			runAndRollBack(List.of(row.amount()::incrementAndGet));
+		}
+
+		void tryToSave(List<Integer> sizes) {
+			sizes.forEach((size) -> tryOut());
 		}
 
 		void tryOut() {
@@ -624,7 +727,7 @@ class EntityRollbackContractTests {
 	@EnableResilientMethods
 	@ImportAutoConfiguration(ClusterEntitiesAutoConfiguration.class)
 	@Import({ Database.class, Journal.class, Stock.class, OpenBasket.class, RunningTally.class, OpenLedger.class,
-			UniqueNames.class, MethodValidationPostProcessor.class })
+			CountedVisits.class, UniqueNames.class, MethodValidationPostProcessor.class })
 	static class Application {
 
 		@Bean

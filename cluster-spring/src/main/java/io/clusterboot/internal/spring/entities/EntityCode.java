@@ -4,6 +4,7 @@ import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -20,7 +21,6 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Tells the code and the data of a class of entities from those of other beans. Only the
@@ -42,8 +42,6 @@ final class EntityCode {
 
 	private final Map<Class<?>, Boolean> foreignTypes = new ConcurrentHashMap<>();
 
-	private final Map<Class<?>, Boolean> callingBack = new ConcurrentHashMap<>();
-
 	EntityCode(Class<?> type, ListableBeanFactory beans) {
 		this.type = type;
 		this.beans = beans;
@@ -56,9 +54,8 @@ final class EntityCode {
 			Class<?> declaring = frame.getDeclaringClass();
 			if (hasCodeIn(declaring)) {
 				// the frames of a native image have no parameters
-				return (called == null || NativeDetector.inNativeImage()
-						|| called.getMethodType().parameterList().stream().anyMatch(this::isCallback)) ? Runner.ENTITY
-								: Runner.ANOTHER_BEAN;
+				return (called == null || NativeDetector.inNativeImage()) ? Runner.ENTITY
+						: runnerWith(called.getMethodType().parameterList());
 			}
 			if (!controlsTransactions(declaring) && isBean(declaring)) {
 				called = frame;
@@ -67,17 +64,12 @@ final class EntityCode {
 		return Runner.NOT_CALLED_BY_ENTITY;
 	}
 
-	/** Whether an object in a field has a method of the application with a callback. */
-	boolean mayCallBack(Object value) {
-		return this.callingBack.computeIfAbsent(value.getClass(),
-				(key) -> Stream
-					.concat(Stream.of(ClassUtils.getUserClass(key)), ClassUtils.getAllInterfacesAsSet(value).stream())
-					.filter((each) -> !Proxy.isProxyClass(each) && isOfApplication(each))
-					.flatMap(EntityCode::methodsOf)
-					.filter((method) -> !Modifier.isPrivate(method.getModifiers())
-							&& isOfApplication(method.getDeclaringClass()))
-					.flatMap((method) -> Stream.of(method.getParameterTypes()))
-					.anyMatch(this::isCallback));
+	private Runner runnerWith(List<Class<?>> parameters) {
+		if (parameters.stream().anyMatch(this::isCallback)) {
+			return Runner.ENTITY;
+		}
+		return parameters.stream().allMatch(ClassUtils::isSimpleValueType) ? Runner.BEAN_WITH_VALUES
+				: Runner.BEAN_WITH_OBJECTS;
 	}
 
 	/** Whether the content of an object is no part of the state of an entity. */
@@ -105,27 +97,28 @@ final class EntityCode {
 		if (!parameter.isInterface() || parameter.isSealed() || Iterable.class.isAssignableFrom(parameter)) {
 			return false;
 		}
-		return methodsOf(parameter).filter((method) -> Modifier.isAbstract(method.getModifiers()))
-			.map(Method::getName)
-			.distinct()
-			.count() == 1
+		List<Method> methods = methodsOf(parameter).filter((method) -> Modifier.isAbstract(method.getModifiers()))
+			.toList();
+		return (methods.stream().map(Method::getName).distinct().count() == 1 && !isGetter(methods.get(0)))
 				|| Stream.of(this.type.getNestMembers())
 					.anyMatch((inner) -> parameter.isAssignableFrom(inner) && !Modifier.isStatic(inner.getModifiers())
 							&& inner.getEnclosingClass() != null && hasCodeIn(inner.getEnclosingClass()));
 	}
 
+	private static boolean isGetter(Method method) {
+		return method.getParameterCount() == 0 && method.getExceptionTypes().length == 0
+				&& method.getReturnType() != void.class && method.getReturnType() != Object.class
+				&& !method.getDeclaringClass().isAnnotationPresent(FunctionalInterface.class);
+	}
+
 	private static Stream<Method> methodsOf(Class<?> type) {
 		try {
-			return Stream.of(type.isInterface() ? type.getMethods() : ReflectionUtils.getAllDeclaredMethods(type));
+			return Stream.of(type.getMethods());
 		}
-		catch (IllegalStateException | LinkageError optionalDependency) {
+		catch (LinkageError optionalDependency) {
 			Loggers.ENTITIES.debug("The methods of {} are unknown", type.getName(), optionalDependency);
 			return Stream.empty();
 		}
-	}
-
-	private static boolean isOfApplication(Class<?> type) {
-		return Stream.of("java.", "org.springframework.", "io.micrometer.").noneMatch(type.getName()::startsWith);
 	}
 
 	private static boolean controlsTransactions(Class<?> type) {
@@ -138,8 +131,11 @@ final class EntityCode {
 		/** The entity, or a bean to which it has passed a callback. */
 		ENTITY,
 
-		/** A bean that the entity has called, and that cannot call it back. */
-		ANOTHER_BEAN,
+		/** A bean that has got objects, which may be parts of the entity's state. */
+		BEAN_WITH_OBJECTS,
+
+		/** A bean that has got only values such as texts and numbers. */
+		BEAN_WITH_VALUES,
 
 		/** An interceptor around the entity, or unrelated code. */
 		NOT_CALLED_BY_ENTITY

@@ -1,9 +1,13 @@
 package io.clusterboot.internal.spring.entities;
 
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.internal.spring.entities.EntityCode.Runner;
@@ -15,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.ReactiveTransaction;
 import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionOperations;
@@ -27,9 +34,10 @@ import org.springframework.util.ReflectionUtils;
  * <ul>
  * <li>A transaction around one of its methods always counts, as does one without a name
  * from a template, an operator or a manager in a field.
- * <li>That of a bean which cannot call it back never counts.
  * <li>Any other one that its code runs in counts if the turn may have changed a field.
- * Otherwise the rollback has left nothing behind, and unsaved fields would be lost.
+ * Otherwise the rollback has left nothing behind, and unsaved fields would be lost. So
+ * does the template of a bean that gets objects from an instance with a template.
+ * <li>The remaining ones count if a field has changed during the transaction.
  * </ul>
  */
 final class EntityTransactions implements TransactionObserver.Watcher, Transaction.Participant {
@@ -50,7 +58,10 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 
 	private boolean hasOperator;
 
-	private boolean hasBeanWithCallbacks;
+	private final List<String> operatorNames = new ArrayList<>();
+
+	/** The fields at the begin of each transaction on the thread of the turn. */
+	private @Nullable Map<TransactionExecution, Snapshot> atBegin;
 
 	private volatile Snapshot beforeTurn = Snapshot.UNKNOWN;
 
@@ -67,9 +78,12 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 		this.type = type;
 	}
 
-	static void observeManagers(BeanFactory beans) {
-		beans.getBeanProvider(TransactionManager.class).forEach(TransactionObserver::observe);
+	/** Returns whether there are any. */
+	static boolean observeManagers(BeanFactory beans) {
+		List<TransactionManager> managers = beans.getBeanProvider(TransactionManager.class).stream().toList();
+		managers.forEach(TransactionObserver::observe);
 		TransactionObserver.watchOtherThreads(EntityTransactions::onRollbackOfAnotherThread);
+		return !managers.isEmpty();
 	}
 
 	/** Reads the fields of an instance, whose managers may be no beans. */
@@ -83,7 +97,14 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 			.observe((value instanceof TransactionTemplate template) ? template.getTransactionManager() : value);
 		this.hasTemplate |= value instanceof TransactionOperations || value instanceof PlatformTransactionManager;
 		this.hasOperator |= value instanceof TransactionalOperator || value instanceof ReactiveTransactionManager;
-		this.hasBeanWithCallbacks |= value != null && code().mayCallBack(value);
+		if (value instanceof TransactionalOperator) {
+			// an operator has no getter for its definition
+			ReflectionUtils.doWithFields(value.getClass(), (field) -> {
+				if (field.get(value) instanceof TransactionDefinition definition) {
+					this.operatorNames.add(Objects.toString(definition.getName(), ""));
+				}
+			}, Field::trySetAccessible);
+		}
 	}
 
 	void enter() {
@@ -100,6 +121,7 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 
 	void leave() {
 		TransactionObserver.watch(null);
+		this.atBegin = null;
 	}
 
 	/** An asynchronous turn ends after it has left its thread. */
@@ -111,7 +133,7 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 	}
 
 	private boolean watchesCallbacks() {
-		return this.type.callbacksDiscard && (this.hasTemplate || this.hasBeanWithCallbacks);
+		return this.type.callbacksDiscard && (this.hasTemplate || this.hasOperator || this.type.hasManagers);
 	}
 
 	private Snapshot snapshot() {
@@ -139,18 +161,23 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 	}
 
 	@Override
-	public void onBegin(String name, boolean readOnly) {
+	public void onBegin(TransactionExecution execution) {
 		Transaction transaction = Transaction.ofThread();
-		if (isOfOwnMethod(name)) {
+		if (isOfOwnMethod(execution.getTransactionName())) {
 			join(transaction);
 			return;
 		}
+		if (watchesCallbacks() && !execution.isReadOnly()) {
+			Map<TransactionExecution, Snapshot> snapshots = (this.atBegin != null) ? this.atBegin : new WeakHashMap<>();
+			snapshots.put(execution, snapshot());
+			this.atBegin = snapshots;
+		}
 		if (transaction != null) {
 			// A nested transaction does not replace the participant of its outer one
-			transaction.join(Stage.ENTITIES, this.instance, () -> new BegunInTurn(name, readOnly));
+			transaction.join(Stage.ENTITIES, this.instance, () -> new BegunInTurn(execution));
 		}
 		// The attempt of an annotated retry gets other fields
-		if (!readOnly && this.instance.continuesAfterRollback() && code().runner() == Runner.ENTITY) {
+		if (!execution.isReadOnly() && this.instance.continuesAfterRollback() && code().runner() == Runner.ENTITY) {
 			this.type.warnOfWriteAfterRollback();
 		}
 	}
@@ -161,34 +188,51 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 	}
 
 	@Override
-	public void onRollback(String name, boolean readOnly) {
+	public void onRollback(TransactionExecution execution) {
 		this.rollingBack = null;
-		if (isOfOwnMethod(name) || counts(name, readOnly)) {
+		if (isOfOwnMethod(execution.getTransactionName()) || counts(execution)) {
 			this.instance.onRollback();
 		}
 	}
 
-	private boolean counts(String name, boolean readOnly) {
-		Runner runner = code().runner();
-		if (name.isEmpty() && this.hasTemplate) {
-			return runner != Runner.ANOTHER_BEAN;
+	private boolean counts(TransactionExecution execution) {
+		boolean mayBeOwn = execution.getTransactionName().isEmpty() && this.hasTemplate;
+		if (!watchesCallbacks()) {
+			return mayBeOwn;
 		}
-		return runner == Runner.ENTITY && !readOnly && this.type.callbacksDiscard && mayHaveChanged();
+		boolean writes = !execution.isReadOnly();
+		return switch (code().runner()) {
+			case ENTITY -> mayBeOwn || (writes && mayHaveChanged());
+			case BEAN_WITH_OBJECTS -> (mayBeOwn && writes) ? mayHaveChanged() : hasChangedDuring(execution);
+			case BEAN_WITH_VALUES -> hasChangedDuring(execution);
+			case NOT_CALLED_BY_ENTITY -> mayBeOwn;
+		};
+	}
+
+	private boolean hasChangedDuring(TransactionExecution execution) {
+		Map<TransactionExecution, Snapshot> snapshots = this.atBegin;
+		Snapshot before = (snapshots != null) ? snapshots.get(execution) : null;
+		return before != null && before.isKnown() && !before.matches(snapshot());
 	}
 
 	private boolean mayHaveChanged() {
 		Snapshot before = this.beforeTurn;
-		return !before.isKnown() || !before.matches(snapshot());
+		if (!before.isKnown() && RUNNING.contains(this)) {
+			this.type.warnOfUnknownFields();
+		}
+		return !before.matches(snapshot());
 	}
 
-	/** The stack names only a class, so each turn that spans the transaction counts. */
-	private static void onRollbackOfAnotherThread() {
+	/** Neither a stack nor a name tells the instance, so each turn that fits counts. */
+	private static void onRollbackOfAnotherThread(TransactionExecution execution) {
 		Map<EntityCode, Runner> runners = new HashMap<>();
 		long began = Transaction.start().orElseGet(System::nanoTime);
 		for (EntityTransactions each : RUNNING) {
 			long turn = each.turnBeganNanos;
-			if (began - turn >= 0 && runners.computeIfAbsent(each.code(), EntityCode::runner) == Runner.ENTITY
-					&& each.mayHaveChanged() && RUNNING.contains(each) && each.turnBeganNanos == turn) {
+			boolean fits = (execution instanceof ReactiveTransaction)
+					? each.operatorNames.contains(execution.getTransactionName())
+					: began - turn >= 0 && runners.computeIfAbsent(each.code(), EntityCode::runner) == Runner.ENTITY;
+			if (fits && each.mayHaveChanged() && RUNNING.contains(each) && each.turnBeganNanos == turn) {
 				each.instance.onRollback();
 			}
 		}
@@ -211,13 +255,10 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 	/** Reports the rollbacks that a listener misses, as to a manual savepoint. */
 	private final class BegunInTurn implements Transaction.Participant {
 
-		private final String name;
+		private final TransactionExecution execution;
 
-		private final boolean readOnly;
-
-		BegunInTurn(String name, boolean readOnly) {
-			this.name = name;
-			this.readOnly = readOnly;
+		BegunInTurn(TransactionExecution execution) {
+			this.execution = execution;
 		}
 
 		@Override
@@ -228,7 +269,7 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 		@Override
 		public void afterCompletion(Outcome outcome) {
 			if (outcome != Outcome.COMMITTED && EntityTransactions.this.rollingBack != Thread.currentThread()) {
-				onRollback(this.name, this.readOnly);
+				onRollback(this.execution);
 			}
 		}
 

@@ -4,6 +4,7 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -30,6 +31,9 @@ final class Snapshot {
 
 	/** Matches no snapshot. */
 	static final Snapshot UNKNOWN = new Snapshot(List.of());
+
+	/** So many elements of a primitive array count as one value. */
+	private static final int CHUNK_LENGTH = 100;
 
 	private static final ClassValue<Optional<Reader>> READERS = new ClassValue<>() {
 
@@ -88,12 +92,15 @@ final class Snapshot {
 	/** Returns null for a type whose values do not change. */
 	private static @Nullable Reader readerOf(Class<?> type) {
 		if (type == String.class || ClassUtils.isPrimitiveWrapper(type) || Enum.class.isAssignableFrom(type)
-				|| type == UUID.class || type == BigDecimal.class || type.getName().startsWith("java.time.")) {
+				|| type == Chunk.class || type == URL.class || type == UUID.class || type == BigDecimal.class
+				|| type.getName().startsWith("java.time.")) {
 			return null;
 		}
+		if (type.isArray() && type.getComponentType().isPrimitive()) {
+			return Snapshot::readPrimitives;
+		}
 		if (type.isArray()) {
-			return (array, parts, room) -> Array.getLength(array) <= room
-					&& add(Arrays.asList(ObjectUtils.toObjectArray(array)), parts, room);
+			return (array, parts, room) -> add(Arrays.asList((Object[]) array), parts, room);
 		}
 		List<Field> fields = new ArrayList<>();
 		ReflectionUtils.doWithFields(type, fields::add, (field) -> !Modifier.isStatic(field.getModifiers()));
@@ -106,6 +113,19 @@ final class Snapshot {
 			fields.forEach((field) -> parts.add(ReflectionUtils.getField(field, value)));
 			return !ofJdk || readJdk(value, parts, room - fields.size());
 		};
+	}
+
+	private static boolean readPrimitives(Object array, List<@Nullable Object> parts, int room) {
+		int length = Array.getLength(array);
+		if (length / CHUNK_LENGTH >= room) {
+			return false;
+		}
+		for (int at = 0; at < length; at += CHUNK_LENGTH) {
+			Object copy = Array.newInstance(array.getClass().getComponentType(), Math.min(CHUNK_LENGTH, length - at));
+			System.arraycopy(array, at, copy, 0, Array.getLength(copy));
+			parts.add(new Chunk(copy));
+		}
+		return true;
 	}
 
 	private static boolean isOfJdk(Class<?> type) {
@@ -145,6 +165,20 @@ final class Snapshot {
 
 	/** Stands for an object, whose parts begin at a position among the values. */
 	private record Content(Class<?> type, int position) {
+	}
+
+	private record Chunk(Object array) {
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Chunk chunk && ObjectUtils.nullSafeEquals(this.array, chunk.array);
+		}
+
+		@Override
+		public int hashCode() {
+			return ObjectUtils.nullSafeHashCode(this.array);
+		}
+
 	}
 
 	private interface Reader {

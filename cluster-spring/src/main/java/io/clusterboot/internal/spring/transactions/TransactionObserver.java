@@ -3,6 +3,7 @@ package io.clusterboot.internal.spring.transactions;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ public final class TransactionObserver implements TransactionExecutionListener {
 
 	private static final AtomicLong unnamedReactiveRollbacks = new AtomicLong();
 
-	private static volatile Runnable onUnwatchedRollback = () -> {
+	private static volatile Consumer<TransactionExecution> onUnwatchedRollback = (execution) -> {
 	};
 
 	private TransactionObserver() {
@@ -74,7 +75,7 @@ public final class TransactionObserver implements TransactionExecutionListener {
 	}
 
 	/** Sets what runs when a writing transaction without a watcher has rolled back. */
-	public static void watchOtherThreads(Runnable onRollback) {
+	public static void watchOtherThreads(Consumer<TransactionExecution> onRollback) {
 		onUnwatchedRollback = onRollback;
 	}
 
@@ -122,7 +123,7 @@ public final class TransactionObserver implements TransactionExecutionListener {
 		}
 		Watcher watcher = WATCHER.get();
 		if (watcher != null) {
-			watcher.onBegin(execution.getTransactionName(), execution.isReadOnly());
+			watcher.onBegin(execution);
 		}
 	}
 
@@ -145,16 +146,15 @@ public final class TransactionObserver implements TransactionExecutionListener {
 	@Override
 	public void afterRollback(TransactionExecution execution, @Nullable Throwable failure) {
 		Watcher watcher = WATCHER.get();
-		if (execution instanceof ReactiveTransaction) {
-			if (execution.getTransactionName().isEmpty()) {
-				unnamedReactiveRollbacks.incrementAndGet();
-			}
+		boolean reactive = execution instanceof ReactiveTransaction;
+		if (reactive && execution.getTransactionName().isEmpty()) {
+			unnamedReactiveRollbacks.incrementAndGet();
 		}
-		else if (watcher != null) {
-			watcher.onRollback(execution.getTransactionName(), execution.isReadOnly());
+		else if (!reactive && watcher != null) {
+			watcher.onRollback(execution);
 		}
 		else if (!execution.isReadOnly()) {
-			onUnwatchedRollback.run();
+			onUnwatchedRollback.accept(execution);
 		}
 		COMPLETING.remove();
 	}
@@ -162,12 +162,12 @@ public final class TransactionObserver implements TransactionExecutionListener {
 	/** A name is that of the class and the method, or empty as for a template. */
 	public interface Watcher {
 
-		void onBegin(String name, boolean readOnly);
+		void onBegin(TransactionExecution execution);
 
 		/** Precedes {@link #onRollback}, and the savepoint of a nested transaction. */
 		void beforeRollback();
 
-		void onRollback(String name, boolean readOnly);
+		void onRollback(TransactionExecution execution);
 
 	}
 
