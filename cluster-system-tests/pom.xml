@@ -141,7 +141,7 @@
 					<excludes>
 						<!-- They need the released build. .ci/released makes it and names them. -->
 						<exclude>**/Released*IT.java</exclude>
-						<exclude>**/TestsOfReleaseIT.java</exclude>
+						<exclude>**/ReleaseTestsIT.java</exclude>
 					</excludes>
 					<systemPropertyVariables>
 						<cluster.jars>${maven.multiModuleProjectDirectory}</cluster.jars>

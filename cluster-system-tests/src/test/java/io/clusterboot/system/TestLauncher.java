@@ -22,8 +22,8 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * The JVM in which {@link TestsOfReleaseIT} runs tests. Only this one class file is on
- * its class path, because the release's applications would scan our other test classes.
+ * The JVM in which {@link ReleaseTestsIT} runs tests. Only this one class file is on its
+ * class path, because the release's applications would scan our other test classes.
  */
 final class TestLauncher implements TestExecutionListener {
 

@@ -61,7 +61,8 @@ class ConfigurationMetadataTests {
 		List<String> names = new ArrayList<>();
 		collectAll(names, new TreeMap<>());
 		names.addAll(List.of("clusterboot.preferred-networks", "clusterboot.direct-writes"));
-		names.addAll(List.of("clusterboot.locks.transaction-aware", "clusterboot.locks.deadlock-timeout"));
+		names.addAll(List.of("clusterboot.locks.transaction-aware", "clusterboot.locks.deadlock-timeout",
+				"clusterboot.locks.check-open-locks"));
 		names.addAll(List.of("clusterboot.events.strict-content", "clusterboot.transactions.reactor-hook",
 				"clusterboot.transactions.callbacks-discard-entities"));
 		// Used by conditions only.

@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the release's compiled tests of the public API against this build, so that a
  * changed expectation cannot hide a break. See {@code docs/internals/releasing.md}.
  */
-class TestsOfReleaseIT {
+class ReleaseTestsIT {
 
 	/** As many as run the slow tests of the auto-configuration, which mostly wait. */
 	private static final int JVMS = 3;
