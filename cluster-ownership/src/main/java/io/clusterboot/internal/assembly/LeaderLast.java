@@ -20,7 +20,10 @@ import io.clusterboot.internal.publishing.OncePerState;
  */
 final class LeaderLast {
 
-	/** A longer {@code leave-timeout} is meant for the work of the application. */
+	/**
+	 * A longer {@code leave-timeout} is meant for the entities and listeners of the
+	 * application.
+	 */
 	private static final long LONGEST_TIMEOUT_MS = 10_000;
 
 	private LeaderLast() {

@@ -3,12 +3,15 @@ package io.clusterboot.internal.ownership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The attempts that wait for a lock when their application stops. A task on standby would
  * delay the stop for all the time that it gets, so they fail. Ordinary contention is
  * running work, so each may wait briefly, and the time begins again whenever this member
- * works under a lock: that work may be ahead of it in the queue, or be its own.
+ * works under one of these locks. None fails during work under another lock, which may be
+ * its own, and delays the stop anyway.
  */
 final class WaitingAttempts {
 
@@ -31,11 +34,15 @@ final class WaitingAttempts {
 
 	/** Fails those whose time has passed, and repeats that until none waits. */
 	void failWhenDue() {
+		List<LockClaim> held = this.runtime.lockClaims()
+			.filter((claim) -> claim.token() != 0 && claim.isWorking())
+			.toList();
+		Set<LockName> wanted = this.waiting.stream().map(LockClaim::name).collect(Collectors.toSet());
 		boolean granted = this.waiting.removeIf((claim) -> claim.token() != 0);
-		if (granted || this.runtime.lockClaims().anyMatch((claim) -> claim.token() != 0 && claim.isWorking())) {
+		if (granted || held.stream().map(LockClaim::name).anyMatch(wanted::contains)) {
 			this.workedAt = System.nanoTime();
 		}
-		else if (System.nanoTime() - this.workedAt >= this.waitNanos) {
+		else if (held.isEmpty() && System.nanoTime() - this.workedAt >= this.waitNanos) {
 			this.waiting.stream()
 				.filter((claim) -> claim.waitedNanos() >= this.waitNanos)
 				.forEach(this.runtime::stopWaiting);

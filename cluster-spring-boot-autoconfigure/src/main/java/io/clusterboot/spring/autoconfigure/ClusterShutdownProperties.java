@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * the 'await-termination-period' of each executor and scheduler, and at least 1s.
  * @param shutdownLockWait Time after which an attempt that already waits for a lock at a
  * shutdown fails. It counts from the start of the attempt, or from the end of this
- * member's last work under a lock.
+ * member's last work under that lock.
  * @param shutdownTaskWait Time for which a stopping node waits for the tasks of a thread
  * pool for which Spring does not wait. By default 5s, which the node skips for some idle
  * workers and pools with 'shutdownNow'. If you set it, it applies to all of them.

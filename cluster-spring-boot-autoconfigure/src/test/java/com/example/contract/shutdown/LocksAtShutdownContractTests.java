@@ -71,7 +71,18 @@ class LocksAtShutdownContractTests {
 			Future<?> standby = waitFor(lasting.name(), member);
 			Future<?> next = waitFor(brief.name(), member);
 			CompletableFuture<Void> released = Steps.reached(member, Steps.BEFORE_EXECUTORS).thenRun(brief::close);
+			ClusterLocks locks = member.getBean(ClusterLocks.class);
+			Future<?> unrelated = Steps.begin(Steps.tasksOf(member), () -> {
+				while (!standby.isDone()) {
+					try (ClusterLock lock = locks.acquire("report", Patience.LIMIT)) {
+						Steps.work(200);
+					}
+					Steps.work(300);
+				}
+				return null;
+			});
 			assertThat(Steps.stop(member)).succeedsWithin(Duration.ofSeconds(20));
+			assertThat(unrelated).succeedsWithin(Patience.LIMIT);
 			assertThat(released).isCompleted();
 			assertThat(next).succeedsWithin(Patience.LIMIT).isEqualTo(true);
 			assertThatException().isThrownBy(standby::get)
