@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -93,8 +95,12 @@ class TasksAtShutdownContractTests {
 		CompletableFuture<Void> late = Steps.reached(member, Steps.AFTER_EXECUTORS);
 		Future<?> task = Steps.begin(member.getBean("pool", Executor.class), () -> {
 			late.get();
-			Steps.work(700);
-			return locking.lock();
+			CompletionService<Boolean> parts = new ExecutorCompletionService<>((part) -> new Thread(part).start());
+			Future<?> unused = parts.submit(() -> {
+				Steps.work(700);
+				return true;
+			});
+			return parts.take().get() && locking.lock();
 		});
 		member.close();
 		assertThat(task).succeedsWithin(Patience.LIMIT).isEqualTo(true);

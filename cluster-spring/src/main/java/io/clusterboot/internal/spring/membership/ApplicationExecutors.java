@@ -128,6 +128,7 @@ public final class ApplicationExecutors {
 	 */
 	public Runnable afterNewTasks(Runnable callback) {
 		List<Load> before = this.singletons.stream()
+			.filter((bean) -> awaitedOf(bean, false) != Awaited.NONE)
 			.map((bean) -> new Load(bean, tasksOf(bean), Long.MAX_VALUE))
 			.toList();
 		return () -> whenWorkedOff(before.stream().map(Load::upToNow).toList(), System.nanoTime(), callback);

@@ -2,6 +2,7 @@ package io.clusterboot.internal.spring.membership;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,10 +49,13 @@ final class IdleWorkers {
 					&& frame.getMethodName().equals(method));
 	}
 
+	/** The queue of a completion service holds results, for which a busy task waits. */
 	private static boolean takes(StackTraceElement[] stack) {
 		return Stream.of(stack)
-			.anyMatch((frame) -> frame.getMethodName().startsWith("take")
-					&& QUEUE.matcher(frame.getClassName()).matches());
+			.noneMatch((frame) -> frame.getClassName().equals(ExecutorCompletionService.class.getName()))
+				&& Stream.of(stack)
+					.anyMatch((frame) -> frame.getMethodName().startsWith("take")
+							&& QUEUE.matcher(frame.getClassName()).matches());
 	}
 
 }
