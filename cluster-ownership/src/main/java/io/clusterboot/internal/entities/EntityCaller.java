@@ -66,8 +66,6 @@ final class EntityCaller {
 
 	private final @Nullable MessageObserver observer;
 
-	private volatile boolean retiring;
-
 	private volatile boolean stopping;
 
 	private volatile boolean closed;
@@ -99,13 +97,7 @@ final class EntityCaller {
 	 * This node goes out of service, so no call waits for a host that has yet to start.
 	 */
 	void onStopping() {
-		this.retiring = false;
 		this.stopping = true;
-	}
-
-	/** Other hosts no longer name this one, although it serves calls that they refuse. */
-	void onRetiring() {
-		this.retiring = !this.stopping;
 	}
 
 	void close() {
@@ -246,10 +238,9 @@ final class EntityCaller {
 		}
 
 		private void onRedirect(@Nullable NodeAddress holder) {
-			NodeId self = hosts().self();
-			boolean triesItself = EntityCaller.this.retiring && holder == null && !self.equals(this.host);
-			this.type.routes().onRedirect(this.shard, triesItself ? self.address() : holder);
-			if (EntityCaller.this.stopping && holder == null && (this.host == null || this.host.equals(self))) {
+			this.type.routes().onRedirect(this.shard, holder);
+			if (EntityCaller.this.stopping && holder == null
+					&& (this.host == null || this.host.equals(hosts().self()))) {
 				notCalled(Reason.STOPPED, "this node goes out of service, and knows no other host");
 				return;
 			}

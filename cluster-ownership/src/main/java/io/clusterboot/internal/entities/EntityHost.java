@@ -72,6 +72,8 @@ final class EntityHost {
 
 	private volatile boolean paused;
 
+	private volatile boolean stopping;
+
 	EntityHost(List<EntityType> types, EntityNetwork network, EntitySettings settings, Executor executor,
 			@Nullable MessageObserver observer, NodeServices node, Timer timer) {
 		this.notices = node.notices();
@@ -123,7 +125,8 @@ final class EntityHost {
 		int bytes = call.bytes(headers);
 		// the time counts from the arrival, also if the call takes a detour
 		ReceivedCall received = new ReceivedCall(sender, call, ticket, headers, hosted.type, method, false, bytes,
-				Timer.now() + startWithinMs, onReply, this.workers.later);
+				Timer.now() + startWithinMs,
+				this.stopping ? hosted.atShutdown(sender, call.entity(), onReply) : onReply, this.workers.later);
 		this.workers.offer((now) -> this.workers.mailboxes.onCall(hosted.state, call.entity().id(), received, now));
 	}
 
@@ -203,6 +206,7 @@ final class EntityHost {
 
 	/** See {@link Placement#retire}. */
 	CompletableFuture<Void> retire(long successorWaitMs) {
+		this.stopping = true;
 		this.workers
 			.run((now) -> this.types.values().forEach((hosted) -> hosted.placement.retire(successorWaitMs, now)));
 		wake();
@@ -291,6 +295,25 @@ final class EntityHost {
 				EntityHost.this.workers.later.execute(() -> EntityHost.this.alarm
 					.setFor(poller.tick(statistics.shards(), EntityHost.this.timeout, EntityHost.this.executor, now)));
 			}
+		}
+
+		/**
+		 * Handles the replies to other members when all hosts stop. Their calls may
+		 * continue until this process is killed or its store closes, so each is saved at
+		 * once. A host that has drained names the next one, which may still serve.
+		 */
+		private Consumer<Reply> atShutdown(NodeId sender, EntityKey entity, Consumer<Reply> onReply) {
+			Hosts hosts = EntityHost.this.network.hosts(entity.type());
+			if (sender.equals(hosts.self())) {
+				return onReply;
+			}
+			return (reply) -> {
+				if (reply instanceof Reply.Value && EntityHost.this.workers.call((now) -> this.placement.isLastResort()
+						? this.state.instanceOf(entity.id()) : null) instanceof EntityInstance instance) {
+					instance.saveAfterCall();
+				}
+				onReply.accept(reply.equals(new Reply.Redirect(null)) ? new Reply.Redirect(hosts.next()) : reply);
+			};
 		}
 
 		/** Each host must have room for all listed ids, as it may be the last one. */

@@ -63,6 +63,13 @@ final class EntityInstance implements EntityContext {
 		}
 	}
 
+	/** Lets an entity that may buffer its changes save them. Call it in a turn. */
+	void saveAfterCall() {
+		if (this.entity instanceof TrackedEntity tracked && tracked.hasPassivation()) {
+			passivateAfterCall();
+		}
+	}
+
 	/** Continues the schedules of an id that is always on. */
 	void startSchedules(ListedId listed) {
 		if (listed.schedules == null) {

@@ -179,7 +179,6 @@ public final class EntityRuntime implements AutoCloseable {
 	 * @return completes when the present instances have ended
 	 */
 	public synchronized CompletableFuture<Void> retire(Duration successorWait) {
-		this.caller.onRetiring();
 		EntityHost host = this.host;
 		return (host != null) ? host.retire(successorWait.toMillis()) : CompletableFuture.completedFuture(null);
 	}

@@ -9,4 +9,7 @@ public interface TrackedEntity {
 	/** Returns false if its code may have run in a transaction that did not commit. */
 	boolean isSound();
 
+	/** Whether it does something when it is passivated. */
+	boolean hasPassivation();
+
 }

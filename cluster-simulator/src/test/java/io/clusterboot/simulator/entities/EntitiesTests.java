@@ -92,6 +92,22 @@ class EntitiesTests {
 	}
 
 	@Test
+	void hostsThatAllRetireStillServeEachCall() {
+		forSeeds(2, 4, () -> {
+			for (EntityProcess process : this.entities.running()) {
+				process.placement.retire(5000, process.now());
+				process.wake();
+				this.cluster.runFor(1 + this.entities.random.nextInt(20));
+			}
+			this.cluster.runFor(3000);
+			assertThat(this.entities.running()).allMatch((process) -> process.placement.isRetired());
+			assertThat(endedCalls()).isNotEmpty()
+				.filteredOn((call) -> !(call.outcome instanceof Reply.Value) || call.millis > 1000)
+				.isEmpty();
+		});
+	}
+
+	@Test
 	void aHolderKeepsServingWhileANewLeaderWithholdsKeys() {
 		forSeeds(1, 4, () -> {
 			this.entities.losesHandovers = true;

@@ -1,5 +1,6 @@
 package com.example.contract.shutdown;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -89,6 +90,22 @@ class EntitiesAtShutdownContractTests {
 		member.close();
 		assertThat(task).succeedsWithin(Patience.LIMIT).isEqualTo(Set.of(4));
 		assertThat(this.store.total()).isEqualTo(80);
+	}
+
+	@Test
+	void theLastHostSavesTheCallsOfOtherMembersWhileATaskStillRuns() {
+		ClusterEntities frontEnd = start(Object.class).getBean(ClusterEntities.class);
+		ConfigurableApplicationContext host = start(Meter.class);
+		callAll(frontEnd);
+		CompletableFuture<Void> saved = Steps.reached(host, Steps.BEFORE_EXECUTORS);
+		Future<?> task = Steps.begin(Steps.tasksOf(host), () -> {
+			saved.get();
+			Set<Integer> counts = callAll(frontEnd);
+			Members.await(() -> this.store.total() == 40);
+			return counts;
+		});
+		assertThat(Steps.stop(host)).succeedsWithin(Duration.ofSeconds(25));
+		assertThat(task).succeedsWithin(Patience.LIMIT).isEqualTo(Set.of(2));
 	}
 
 	@Test

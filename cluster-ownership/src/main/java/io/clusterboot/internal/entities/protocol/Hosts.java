@@ -12,6 +12,7 @@ import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members that host one type, as this node sees them.
@@ -58,6 +59,15 @@ public record Hosts(NodeId self, boolean leaving, boolean standby, Set<NodeId> a
 	/** Returns the same hosts, with this node on standby. */
 	public Hosts onStandby() {
 		return new Hosts(this.self, this.leaving, true, this.all, this.reachable, this.up);
+	}
+
+	/**
+	 * Returns the host after this node in the ring of those that are UP; null without
+	 * another one.
+	 */
+	public @Nullable NodeAddress next() {
+		int own = this.up.indexOf(this.self);
+		return (own >= 0 && this.up.size() > 1) ? this.up.get((own + 1) % this.up.size()).address() : null;
 	}
 
 	private static boolean isLeaving(Member member) {

@@ -454,6 +454,7 @@ public final class Mailboxes {
 		mailbox.instance = null;
 		mailbox.ending = null;
 		mailbox.endsAfterCall = false;
+		mailbox.shard.unsaved.remove(mailbox);
 		this.endingInstances--;
 		mailbox.shard.type.endingInstances--;
 		this.overdueEndings = Math.min(this.overdueEndings, this.endingInstances);

@@ -211,7 +211,7 @@ final class PeerHosts {
 			return Long.MAX_VALUE;
 		}
 		boolean urgent = next.refusing() != peer.sent.refusing() || !next.offered().isEmpty() || peer.isInMove();
-		if (!urgent && next.refusing() && peer.received.refusing()) {
+		if (!urgent && next.refusing() && peer.received.refusing() && anyTakesShards()) {
 			// as when many hosts stop at once: no shard passes between these two
 			return Long.MAX_VALUE;
 		}
@@ -224,6 +224,11 @@ final class PeerHosts {
 		peer.sentVersion = ++this.versions;
 		peer.repeatAt = Long.MIN_VALUE;
 		return Long.MAX_VALUE;
+	}
+
+	/** Otherwise the hosts that retire serve calls, and must know the holders. */
+	private boolean anyTakesShards() {
+		return this.hosts.up().stream().anyMatch((host) -> !host.equals(this.hosts.self()) && !of(host).refusing());
 	}
 
 	private long bystanderPause() {

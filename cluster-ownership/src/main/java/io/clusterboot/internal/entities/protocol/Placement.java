@@ -181,8 +181,8 @@ public final class Placement {
 	}
 
 	/**
-	 * Gives up all shards like {@link #drain}, but takes one again for a call while no
-	 * other host takes shards.
+	 * Gives up all shards like {@link #drain}, but only passivates its instances, and
+	 * still serves calls, while no other host takes shards.
 	 */
 	public void retire(long successorWaitMs, long now) {
 		if (this.service == Service.ACTIVE) {
@@ -211,14 +211,15 @@ public final class Placement {
 		return this.service != Service.ACTIVE || this.peers.hosts().standby();
 	}
 
-	private boolean isLastResort() {
+	/** Whether this host retires, and serves calls because no other one does. */
+	public boolean isLastResort() {
 		return this.service == Service.RETIRING && this.candidates.isEmpty() && !this.peers.hosts().standby();
 	}
 
 	/** Whether all instances that this host had when it began to retire have ended. */
 	public boolean isRetired() {
 		return this.service != Service.ACTIVE && this.type.shards.stream()
-			.allMatch((shard) -> shard.callsOnly || (!shard.isOwned() && shard.instances == 0));
+			.allMatch((shard) -> shard.duty == Shard.Duty.CALLS || (!shard.isOwned() && shard.instances == 0));
 	}
 
 	/** Whether this host has drained, and has neither locks nor instances. */
@@ -366,7 +367,8 @@ public final class Placement {
 			case FREE -> (shard.instances > 0) ? now + TICK_MS : ahead(shard.until, now);
 			case CLAIMING ->
 				now + ((shard.probe == null && this.peers.isOffered(shard.number)) ? URGENT_TICK_MS : TICK_MS);
-			case SERVING -> shard.lapsed ? now + URGENT_TICK_MS : moveDueAt(shard, now);
+			case SERVING ->
+				(shard.lapsed || shard.duty == Shard.Duty.SAVING) ? now + URGENT_TICK_MS : moveDueAt(shard, now);
 			case FINISHING, PASSIVATING, ABORTING -> now + URGENT_TICK_MS;
 		};
 	}
@@ -482,7 +484,7 @@ public final class Placement {
 		}
 		else if (shard.lock().token() != 0) {
 			releaseProbe(shard);
-			shard.callsOnly = this.service != Service.ACTIVE;
+			shard.duty = (this.service == Service.ACTIVE) ? Shard.Duty.ALL : Shard.Duty.CALLS;
 			// hosts with different lists must not pass a shard to and fro
 			enter(shard, Shard.State.SERVING, shard.isListed() ? now + MOVE_RETRY_MS : now, now);
 		}
@@ -508,8 +510,10 @@ public final class Placement {
 
 	private void stepServing(Shard shard, long now) {
 		NodeId successor = shard.successor;
-		boolean stays = shard.callsOnly && isLastResort();
-		if (isDraining() && !stays && (this.candidates.isEmpty() || now >= this.drainBy)) {
+		if (isLastResort()) {
+			saveInPlace(shard, now);
+		}
+		else if (isDraining() && (this.candidates.isEmpty() || now >= this.drainBy)) {
 			enter(shard, Shard.State.FINISHING, now, now);
 		}
 		else if (successor != null) {
@@ -519,6 +523,28 @@ public final class Placement {
 			}
 			else if (this.peers.of(successor).accepted().get(shard.number)) {
 				enter(shard, Shard.State.FINISHING, now + FINISH_MS, now);
+			}
+		}
+	}
+
+	/** Without a successor, a busy entity need not hold up the others in its shard. */
+	private void saveInPlace(Shard shard, long now) {
+		if (shard.duty == Shard.Duty.ALL) {
+			shard.duty = Shard.Duty.SAVING;
+			setSuccessor(shard, null);
+			this.mailboxes.onShardChanged(shard, now);
+			for (Mailbox mailbox : List.copyOf(shard.mailboxes.values())) {
+				if (mailbox.instance != null) {
+					shard.unsaved.add(mailbox);
+					this.mailboxes.end(mailbox, Turn.Kind.PASSIVATE, now);
+				}
+			}
+		}
+		if (shard.duty == Shard.Duty.SAVING && shard.unsaved.isEmpty()) {
+			shard.duty = Shard.Duty.CALLS;
+			if (this.gate != null && shard.mailboxes.isEmpty()) {
+				// hosts with another size of the range wait for that
+				release(shard, now, now);
 			}
 		}
 	}

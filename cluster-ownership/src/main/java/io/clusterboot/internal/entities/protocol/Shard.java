@@ -1,8 +1,10 @@
 package io.clusterboot.internal.entities.protocol;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 import io.clusterboot.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -56,8 +58,10 @@ final class Shard {
 	/** Whether a stage was cancelled, which does not prove that its work has ended. */
 	boolean mayStillWork;
 
-	/** Whether a retiring host has taken it for late calls, and so wakes no id in it. */
-	boolean callsOnly;
+	Duty duty = Duty.ALL;
+
+	/** The mailboxes whose instances have yet to end for {@link Duty#SAVING}. */
+	final Set<Mailbox> unsaved = new HashSet<>();
 
 	/** When the present state began. */
 	long since;
@@ -155,6 +159,19 @@ final class Shard {
 			depth++;
 		}
 		return depth;
+	}
+
+	/** What a shard does for its entities. Only a retiring host does less than all. */
+	enum Duty {
+
+		ALL,
+
+		/** It serves calls, while the instances from before the retirement end. */
+		SAVING,
+
+		/** It serves calls, and wakes no listed id. */
+		CALLS
+
 	}
 
 	enum State {

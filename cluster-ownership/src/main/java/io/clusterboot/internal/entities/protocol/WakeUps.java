@@ -24,7 +24,7 @@ final class WakeUps {
 		if (alwaysOn == null) {
 			return;
 		}
-		Set<String> ids = (shard.isOwned() && !shard.callsOnly) ? alwaysOn.idsOf(shard) : Set.of();
+		Set<String> ids = (shard.isOwned() && shard.duty == Shard.Duty.ALL) ? alwaysOn.idsOf(shard) : Set.of();
 		ids.forEach((id) -> shard.listed.computeIfAbsent(id, (absent) -> new ListedId(shard, id)));
 		for (ListedId listed : List.copyOf(shard.listed.values())) {
 			boolean stays = ids.contains(listed.id);

@@ -185,6 +185,19 @@ class MailboxesTests {
 	}
 
 	@Test
+	void aBusyEntityOfTheLastHostDelaysNeitherTheSavingNorTheCallsOfItsNeighbours() {
+		Stream.of("a", neighbour(0)).forEach(this::serve);
+		Turn busy = begin("a", 0);
+		this.placement.retire(5000, this.now);
+		assertThat(runAll()).containsExactly("PASSIVATE " + neighbour(0));
+		assertThat(serve(neighbour(0))).endsWith("CALL " + neighbour(0));
+		assertThat(this.placement.isRetired()).isFalse();
+		this.mailboxes.onEnded(busy, null, this.now);
+		assertThat(runAll()).containsExactly("PASSIVATE a");
+		assertThat(this.placement.isRetired()).isTrue();
+	}
+
+	@Test
 	void aHostThatHasDrainedDoesNotServeAgainWhenItRetires() {
 		this.placement.drain(0, this.now);
 		this.placement.retire(0, this.now);

@@ -72,6 +72,16 @@ class PeerHostsTests {
 		assertThat(heldAsKnownTo(2)).isEqualTo(1);
 	}
 
+	@Test
+	void hostsThatAllRefuseShardsLearnEachChange() {
+		PeerHosts peers = among(3);
+		peers.onAnnouncement(host(1), announcement(1, true));
+		peers.onAnnouncement(host(2), announcement(1, true));
+		announce(peers, 2, true, 0);
+		announce(peers, 1, true, 1);
+		assertThat(heldAsKnownTo(2)).isEqualTo(1);
+	}
+
 	private static ShardAnnouncement announcement(long version, boolean refusing) {
 		return new ShardAnnouncement(version, 0, false,
 				new ShardAnnouncement.Content(refusing, new BitSet(), new BitSet(), new BitSet()));

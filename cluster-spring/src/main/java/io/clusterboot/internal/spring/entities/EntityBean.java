@@ -174,6 +174,12 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	}
 
 	@Override
+	public boolean hasPassivation() {
+		return this.target instanceof EntityLifecycle && ClassUtils.getMethod(this.target.getClass(), "passivate")
+			.getDeclaringClass() != EntityLifecycle.class;
+	}
+
+	@Override
 	public boolean isSound() {
 		endTurn();
 		return !this.rolledBack
