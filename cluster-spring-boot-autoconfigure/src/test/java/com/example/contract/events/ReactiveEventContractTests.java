@@ -31,6 +31,7 @@ import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalEventPublisher;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,6 +59,21 @@ class ReactiveEventContractTests {
 		operator(sender).transactional(sell(sender, "committed")).block();
 		Members.await(() -> receiver.sold.contains("committed"));
 		assertThat(receiver.sold).containsExactly("unrelated", "committed");
+	}
+
+	@Test
+	void readOnlyTransactionThatIsCancelledSendsItsEvent() {
+		Shop receiver = this.members.start(Shop.class).getBean(Shop.class);
+		ApplicationContext sender = this.members.start(Shop.class);
+		DefaultTransactionDefinition readOnly = new DefaultTransactionDefinition();
+		readOnly.setReadOnly(true);
+		TransactionalOperator.create(sender.getBean(Database.class), readOnly)
+			.transactional(sell(sender, "read").thenMany(Flux.interval(Duration.ofMillis(1))))
+			.next()
+			.block();
+		sell(sender, "later").block();
+		Members.await(() -> receiver.sold.contains("later"));
+		assertThat(receiver.sold).containsExactly("read", "later");
 	}
 
 	@Test

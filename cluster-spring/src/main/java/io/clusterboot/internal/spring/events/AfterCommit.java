@@ -49,12 +49,15 @@ final class AfterCommit {
 	 * @param event sends the event, or a gap in its place
 	 * @param source the source of the application event, which may name a reactive
 	 * transaction
-	 * @return whether there is a transaction
+	 * @return whether the event is held back
 	 * @throws UndeliveredException if this node is leaving, so that the transaction fails
 	 */
 	boolean defer(Runnable event, Object source) {
 		Transaction named = ReactiveTransactions.of(source);
 		Transaction transaction = (named != null) ? named : Transaction.current();
+		if (named == null && transaction != null && onlyReadsReactively(transaction)) {
+			return false;
+		}
 		if (transaction != null) {
 			transaction.join(Stage.EVENTS, this, PendingEvents::new, (pending) -> pending.events.add(event));
 		}
@@ -66,6 +69,11 @@ final class AfterCommit {
 								+ "Move the type to a package that the application scans, or use TransactionalEventPublisher");
 		}
 		return transaction != null;
+	}
+
+	/** It has nothing to commit, and an operator such as {@code next()} rolls it back. */
+	private boolean onlyReadsReactively(Transaction transaction) {
+		return this.removeHook != null && transaction.isReadOnly() && Transaction.ofThread() == null;
 	}
 
 	/** The events of one transaction. */
