@@ -101,10 +101,11 @@ class CacheTransactionContractTests {
 			cache.put("put", 1);
 			cache.putIfAbsent("absent", 1);
 			cache.get("loaded", () -> 1);
+			cache.retrieve("retrieved", () -> CompletableFuture.completedFuture(1)).join();
 			prices.change("plain");
 			CompletableFuture.runAsync(() -> prices.find("unrelated").block()).join();
 		}).then(Mono.defer(() -> prices.changeLater("mono")));
-		List<String> keys = List.of("put", "absent", "loaded", "plain", "mono");
+		List<String> keys = List.of("put", "absent", "loaded", "retrieved", "plain", "mono");
 		TransactionalOperator transaction = TransactionalOperator.create(database);
 		transaction.transactional(work.then(Mono.error(new ArithmeticException())))
 			.onErrorComplete(ArithmeticException.class)
@@ -113,6 +114,18 @@ class CacheTransactionContractTests {
 		assertThat(List.of("earlier", "unrelated")).allMatch((key) -> cache.get(key) != null);
 		transaction.transactional(work).block();
 		assertThat(keys).allMatch((key) -> cache.get(key) != null);
+	}
+
+	@Test
+	void reactiveRollbackAfterManyLoadsKeepsOlderValues() {
+		ApplicationContext member = this.members.start(Caches.with(ReactiveDatabase.class), Caches.LONG_BOUND);
+		Cache cache = cache(member, "prices");
+		cache.get(0, () -> 1);
+		TransactionalOperator.create(member.getBean(ReactiveDatabase.class)).execute((status) -> {
+			status.setRollbackOnly();
+			return Mono.fromRunnable(() -> IntStream.range(1, 12_000).forEach((key) -> cache.get(key, () -> 1)));
+		}).blockLast();
+		assertThat(IntStream.range(0, 12_000).filter((key) -> cache.get(key) != null)).containsExactly(0);
 	}
 
 	@Test

@@ -183,6 +183,7 @@ final class Loads {
 		try {
 			// Another thread may store the value
 			evictAfterRollback(entry.key());
+			this.shared.evictAfterReactiveRollback(entry.key());
 			CompletableFuture<?> present = (this.ended.get() != endedBefore) ? entry.target().retrieve(entry.key())
 					: null;
 			CompletableFuture<?> loaded = (present != null) ? present.thenApply(Loads::unwrap)

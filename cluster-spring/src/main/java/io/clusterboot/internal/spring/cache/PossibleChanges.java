@@ -1,5 +1,6 @@
 package io.clusterboot.internal.spring.cache;
 
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,9 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class PossibleChanges implements Transaction.Participant {
 
+	/** They take up to 128 KB. A collision costs a load. */
+	private static final int SLOTS = 1 << 20;
+
 	private final SharedCache cache;
 
 	private final Set<Object> stored = new HashSet<>();
+
+	/** The slots of the stored keys beyond the capacity. */
+	private final BitSet further = new BitSet();
 
 	/** The last one of each key, and that of all keys for null. */
 	private final Map<@Nullable Object, Sent> changes = new HashMap<>();
@@ -39,9 +46,16 @@ final class PossibleChanges implements Transaction.Participant {
 	}
 
 	void onStore(Object key) {
-		if (this.stored.size() <= PendingChanges.CAPACITY) {
+		if (this.stored.size() < PendingChanges.CAPACITY) {
 			this.stored.add(key);
 		}
+		else {
+			this.further.set(slotOf(key));
+		}
+	}
+
+	private static int slotOf(Object key) {
+		return Math.floorMod(key.hashCode(), SLOTS);
 	}
 
 	void onChange(@Nullable Object key, Runnable repetition) {
@@ -62,6 +76,9 @@ final class PossibleChanges implements Transaction.Participant {
 		try {
 			if (outcome != Outcome.COMMITTED) {
 				PendingChanges.undo(this.stored, this.cache.local());
+				if (!this.further.isEmpty()) {
+					this.cache.local().clearExcept((key) -> !this.further.get(slotOf(key)), Versions.next());
+				}
 			}
 		}
 		finally {
