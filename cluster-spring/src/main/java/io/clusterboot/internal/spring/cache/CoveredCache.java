@@ -44,6 +44,9 @@ final class CoveredCache {
 
 	private long clearedAt;
 
+	private volatile Consumer<Object> onStore = (key) -> {
+	};
+
 	private volatile long changedByOthersAt = Versions.FIRST;
 
 	/**
@@ -103,6 +106,17 @@ final class CoveredCache {
 
 	void addRegion(SharedRegion.Storage region) {
 		this.regions.add(region);
+	}
+
+	/** Sets what takes the key of each store, before any other store can follow. */
+	void watchStores(Consumer<Object> onStore) {
+		this.onStore = onStore;
+	}
+
+	boolean contains(Object key) {
+		return this.targets.stream()
+			.map((target) -> target.cache().get())
+			.anyMatch((cache) -> cache != null && CacheProviders.contains(cache, key));
 	}
 
 	boolean hasRegions() {
@@ -266,6 +280,7 @@ final class CoveredCache {
 				return false;
 			}
 			store.run();
+			this.onStore.accept(key);
 		}
 		finally {
 			this.versionLock.unlock();

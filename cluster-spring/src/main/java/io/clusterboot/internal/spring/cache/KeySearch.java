@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -12,17 +15,23 @@ import org.jspecify.annotations.Nullable;
  * Finds the keys that cannot travel by their fingerprints, so that a {@link Comparisons
  * comparison} need not clear the cache. A fingerprint has two parts, as neither suffices:
  * equal keys may differ in a field, and the hash code of an enum differs in each process.
+ * The first fingerprint starts an index, so that a read never has to scan the keys.
  */
 final class KeySearch {
 
 	private static final String MARK = "#";
 
-	/** A search reads all keys, so it serves all fingerprints of its time. */
-	private static final int SEARCHES_PER_BOUND = 10;
+	/** So the index holds about twice the keys of the cache at most. */
+	private static final int CHECKS_PER_STORE = 2;
 
 	private final CoveredCache local;
 
-	private @Nullable Search open;
+	private final AtomicBoolean started = new AtomicBoolean();
+
+	private final Map<Object, List<Entry>> byPart = new HashMap<>();
+
+	/** All entries, in the order of the checks whether the cache still has them. */
+	private final Queue<Entry> entries = new ConcurrentLinkedQueue<>();
 
 	KeySearch(CoveredCache local) {
 		this.local = local;
@@ -38,63 +47,64 @@ final class KeySearch {
 
 	/** Evicts the key of a fingerprint within the bound, unless its value is right. */
 	void evictUnless(String fingerprint, Predicate<@Nullable Object> right) {
+		if (!this.started.getAndSet(true)) {
+			this.local.watchStores(this::onStore);
+			QuickHash hash = QuickHash.forKeys();
+			this.local.forEachTarget((target) -> CacheProviders.forEachKey(target, (key) -> add(Entry.of(key, hash))));
+		}
 		int middle = fingerprint.lastIndexOf(MARK);
-		Search opened = add(new Wanted(Integer.parseInt(fingerprint.substring(1, middle)),
-				fingerprint.substring(middle + 1), right));
-		if (opened != null) {
-			this.local.review((version) -> run(close(opened), version));
-		}
-	}
-
-	/** Returns the search if it is new. */
-	private synchronized @Nullable Search add(Wanted wanted) {
-		long now = this.local.nowNanos();
-		if (this.open != null && now - this.open.openedNanos() < this.local.boundNanos() / SEARCHES_PER_BOUND) {
-			this.open.wanted().add(wanted);
-			return null;
-		}
-		this.open = new Search(now, new ArrayList<>(List.of(wanted)));
-		return this.open;
-	}
-
-	private synchronized List<Wanted> close(Search search) {
-		if (search.equals(this.open)) {
-			this.open = null;
-		}
-		return search.wanted();
-	}
-
-	private void run(List<Wanted> all, long version) {
-		Map<Object, List<Object>> found = new HashMap<>();
-		for (Wanted wanted : all) {
+		int code = Integer.parseInt(fingerprint.substring(1, middle));
+		String fields = fingerprint.substring(middle + 1);
+		this.local.review((version) -> {
 			// Versions know a key only by its hash code, so this rejects a running load
-			this.local.markEvicted(wanted.code(), version);
-			found.put(wanted.code(), new ArrayList<>());
-			if (!wanted.fields().equals(ValueHash.NONE)) {
-				found.put(wanted.fields(), new ArrayList<>());
+			this.local.markEvicted(code, version);
+			find(code, fields).forEach((entry) -> this.local.evictUnless(entry.key(), right, version));
+		});
+	}
+
+	private synchronized List<Entry> find(int code, String fields) {
+		return List.copyOf(this.byPart.getOrDefault(fields, this.byPart.getOrDefault(code, List.of())));
+	}
+
+	private void onStore(Object key) {
+		add(Entry.of(key, QuickHash.forKeys()));
+		for (int check = 0; check < CHECKS_PER_STORE && !this.entries.isEmpty(); check++) {
+			Entry oldest = this.entries.remove();
+			if (this.local.contains(oldest.key())) {
+				this.entries.add(oldest);
 			}
-		}
-		boolean readable = all.stream().anyMatch((wanted) -> !wanted.fields().equals(ValueHash.NONE));
-		QuickHash fields = QuickHash.forKeys();
-		this.local.forEachTarget((target) -> CacheProviders.forEachKey(target, (key) -> {
-			for (Object part : List.of(key.hashCode(), readable ? fields.of(key) : ValueHash.NONE)) {
-				List<Object> keys = found.get(part);
-				if (keys != null) {
-					keys.add(key);
-				}
+			else {
+				remove(oldest);
 			}
-		}));
-		for (Wanted wanted : all) {
-			List<Object> exact = found.getOrDefault(wanted.fields(), List.of());
-			List<Object> keys = exact.isEmpty() ? found.getOrDefault(wanted.code(), List.of()) : exact;
-			keys.forEach((key) -> this.local.evictUnless(key, wanted.right(), version));
 		}
 	}
 
-	private record Search(long openedNanos, List<Wanted> wanted) {
+	private synchronized void add(Entry entry) {
+		if (this.byPart.getOrDefault(entry.code(), List.of())
+			.stream()
+			.noneMatch((known) -> known.key().equals(entry.key()))) {
+			entry.parts()
+				.forEach((part) -> this.byPart.computeIfAbsent(part, (absent) -> new ArrayList<>(1)).add(entry));
+			this.entries.add(entry);
+		}
 	}
 
-	private record Wanted(int code, String fields, Predicate<@Nullable Object> right) {
+	private synchronized void remove(Entry entry) {
+		for (Object part : entry.parts()) {
+			this.byPart.computeIfPresent(part, (same, all) -> (all.remove(entry) && all.isEmpty()) ? null : all);
+		}
+	}
+
+	private record Entry(Object key, int code, String fields) {
+
+		static Entry of(Object key, QuickHash hash) {
+			return new Entry(key, key.hashCode(), hash.of(key));
+		}
+
+		List<Object> parts() {
+			return this.fields.equals(ValueHash.NONE) ? List.of(this.code) : List.of(this.code, this.fields);
+		}
+
 	}
 
 }
