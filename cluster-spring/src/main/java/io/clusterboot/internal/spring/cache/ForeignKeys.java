@@ -84,6 +84,13 @@ final class ForeignKeys {
 		}
 	}
 
+	/** Among equal versions, the loads of different keys must not clear each other. */
+	void onComparison(String key) {
+		if (this.others.versionsDiffer() && !KeySearch.isFingerprint(key) && !this.keys.isFamiliar(key)) {
+			reviewOnce(this.clearingWaits, this::clear);
+		}
+	}
+
 	private boolean distrustsWriters() {
 		return this.others.versionsDiffer()
 				|| (this.keys.hasAny() && this.writers.values().stream().noneMatch(this::isRecent)
@@ -115,7 +122,12 @@ final class ForeignKeys {
 		if (!missed.isEmpty()) {
 			this.keys.reportDifference();
 			this.local.onChangeByOthers();
-			this.local.clearExcept((key) -> !missed.contains(Keys.hash(this.keys.shapeOf(key))), version);
+			if (missed.containsAll(own.used())) {
+				this.local.clear(version);
+			}
+			else {
+				this.local.clearExcept((key) -> !missed.contains(Keys.hash(this.keys.shapeOf(key))), version);
+			}
 		}
 		this.writers.values().removeIf((writer) -> !isRecent(writer));
 	}

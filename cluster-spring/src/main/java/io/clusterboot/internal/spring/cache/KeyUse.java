@@ -3,6 +3,7 @@ package io.clusterboot.internal.spring.cache;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,12 +44,16 @@ record KeyUse(String application, String profiles, Set<Loader> loaders, Set<Stri
 
 	/** Returns the shapes of this member whose entries a writer may fail to evict. */
 	Set<String> missedBy(KeyUse writer) {
+		boolean unfamiliar = !this.used.containsAll(writer.evicted);
+		if (hasMethodChangedIn(writer) || (unfamiliar && hasMethodReplacedIn(writer))) {
+			return this.used;
+		}
 		Set<String> missed = new HashSet<>();
 		// A writer that has all these methods knows their keys, whichever it has used
-		if (!this.loaders.isEmpty() && hasAllIn(writer, (loader) -> loader.expression() + "." + loader.types())) {
+		if (!this.loaders.isEmpty() && hasAllKeysIn(writer)) {
 			return missed;
 		}
-		if (!this.used.containsAll(writer.evicted)) {
+		if (unfamiliar) {
 			missed.addAll(this.used);
 			missed.removeAll(writer.used);
 		}
@@ -57,6 +62,24 @@ record KeyUse(String application, String profiles, Set<Loader> loaders, Set<Stri
 			missed.add(text);
 		}
 		return missed;
+	}
+
+	/** A shape that both members use may then belong to different methods. */
+	private boolean hasMethodChangedIn(KeyUse writer) {
+		return !Collections.disjoint(methodsAbsentFrom(writer), writer.methodsAbsentFrom(this));
+	}
+
+	/** The same holds for a method of another name. A profile only adds methods. */
+	private boolean hasMethodReplacedIn(KeyUse writer) {
+		if (!this.application.equals(writer.application)) {
+			return !writer.loaders.isEmpty() && !hasAllKeysIn(writer);
+		}
+		return this.profiles.equals(writer.profiles) && !methodsAbsentFrom(writer).isEmpty()
+				&& !writer.methodsAbsentFrom(this).isEmpty();
+	}
+
+	private List<String> methodsAbsentFrom(KeyUse other) {
+		return this.loaders.stream().filter((own) -> !other.loaders.contains(own)).map(Loader::method).toList();
 	}
 
 	/** Another application or profile has other expressions even for the same keys. */
@@ -71,7 +94,8 @@ record KeyUse(String application, String profiles, Set<Loader> loaders, Set<Stri
 			.anyMatch((own) -> !expressions.contains(own.expression()));
 	}
 
-	private boolean hasAllIn(KeyUse writer, Function<Loader, String> part) {
+	private boolean hasAllKeysIn(KeyUse writer) {
+		Function<Loader, String> part = (loader) -> loader.expression() + "." + loader.types();
 		return map(writer.loaders, part).containsAll(map(this.loaders, part));
 	}
 

@@ -79,8 +79,9 @@ final class Keys {
 
 	void reportDifference() {
 		this.notices.logOnce(Level.INFO, "messaging.cache-keys-differ", this.cache,
-				"Another member has other key expressions for a cache: '" + this.cache
-						+ "'. Its evictions also remove the entries that they may miss. That is normal in a rolling update. "
+				"Another member may build other keys for a cache: '" + this.cache
+						+ "'. It has used other key types or has other @Cacheable methods, "
+						+ "so its evictions also remove the entries that they may miss. "
 						+ "If it evicts each key that changes, add the cache to clusterboot.cache.assume.same-keys.");
 	}
 

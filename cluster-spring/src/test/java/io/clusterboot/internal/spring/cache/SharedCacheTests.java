@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.clusterboot.internal.spring.cache.KeyUse.Loader;
 import io.clusterboot.internal.spring.transactions.TransactionObserver;
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletContext;
@@ -255,6 +256,44 @@ class SharedCacheTests {
 		pass(BOUND);
 		assertThat(List.of(withAnotherCode, withAnotherField, Locale.ITALY)).map(this.two::read)
 			.containsExactly(null, null, "old");
+	}
+
+	@Test
+	void hitReadsNoOtherKeysToFindOneThatCannotTravel() {
+		List<Shelf> others = IntStream.range(1, 100).mapToObj((number) -> new Shelf(number, "", number)).toList();
+		others.forEach((key) -> this.two.load(key, "unchanged"));
+		this.one.missAndPut(Locale.ITALY, "new");
+		this.two.load(Locale.ITALY, "old");
+		IntStream.range(0, 1000).forEach((key) -> this.two.load(key, "unchanged"));
+		others.forEach((key) -> key.read = false);
+		pass(BOUND);
+		assertThat(this.two.read(Locale.ITALY)).isNull();
+		assertThat(others).noneMatch((key) -> key.read);
+	}
+
+	@Test
+	void writeAfterAMissReachesTheOtherKeysOfAnotherVersion() {
+		this.two.member.versionsDiffer = true;
+		this.two.load("7", "old");
+		this.one.missAndPut(7L, "new");
+		pass(BOUND);
+		assertThat(this.two.read("7")).isNull();
+	}
+
+	@Test
+	void changedParameterIsNoticedAlthoughBothMembersUseBothTypes() {
+		Loader byEmail = new Loader("byEmail", "", "String");
+		this.one.shared.keys().declare(KeyUse.of("shop", List.of(), List.of(byEmail, new Loader("byId", "", "Long"))));
+		this.two.shared.keys()
+			.declare(KeyUse.of("shop", List.of(), List.of(byEmail, new Loader("byId", "", "String"))));
+		this.one.load("ann@example.com", "unchanged");
+		this.one.load(8L, "old");
+		this.two.load("7", "old");
+		this.one.cache().evict(7L);
+		this.two.cache().evict("8");
+		pass(BOUND);
+		assertThat(this.two.read("7")).isNull();
+		assertThat(this.one.read(8L)).isNull();
 	}
 
 	@Test
@@ -531,6 +570,8 @@ class SharedCacheTests {
 
 		final transient int code;
 
+		transient boolean read;
+
 		Shelf(int number, String note, int code) {
 			this.number = number;
 			this.note = note;
@@ -544,6 +585,7 @@ class SharedCacheTests {
 
 		@Override
 		public int hashCode() {
+			this.read = true;
 			return this.code;
 		}
 
