@@ -40,21 +40,25 @@ class ArchitectureTests {
 			.check(SPRING_CLASSES);
 	}
 
+	/** A hash may be made of a serialized form, which is neither sent nor read. */
 	@Test
 	void doesNotUseJavaSerialization() {
-		noClasses().should()
-			.dependOnClassesThat(assignableTo(ObjectInputStream.class).or(assignableTo(ObjectOutputStream.class)))
+		noClasses().should().dependOnClassesThat(assignableTo(ObjectInputStream.class)).check(SPRING_CLASSES);
+		noClasses().that()
+			.haveNameNotMatching(".*\\.QuickHash(\\$SerialForm)?")
+			.should()
+			.dependOnClassesThat(assignableTo(ObjectOutputStream.class))
 			.check(SPRING_CLASSES);
 	}
 
-	/** What they open belongs to the application, or to Ehcache. */
+	/** What they open belongs to the application, to Ehcache or to Reactor. */
 	@Test
 	void onlyTheseClassesBypassAccessChecksWithoutSpringInternal() {
 		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
 				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
 			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "Differences", "EntityCaching",
-					"EntityTransactions", "HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "QuickHash",
-					"ReactiveCall", "ScheduledMethod", "Snapshot", "ValueHash");
+					"EntityTransactions", "HostedMethod", "Invocation", "JoiningOperators", "KeyCodec",
+					"MessageReceiver", "QuickHash", "ReactiveCall", "ScheduledMethod", "Snapshot", "ValueHash");
 	}
 
 	@Test

@@ -47,9 +47,6 @@ public final class CacheManagerPostProcessor
 
 	private @Nullable ClusterCaches caches;
 
-	/** With the hook, each call knows its reactive transaction. */
-	private boolean hooked;
-
 	public CacheManagerPostProcessor(Function<Environment, ClusterCaches> binder) {
 		this.binder = binder;
 	}
@@ -62,7 +59,6 @@ public final class CacheManagerPostProcessor
 	@Override
 	public void setEnvironment(Environment environment) {
 		this.caches = this.binder.apply(environment);
-		this.hooked = environment.getProperty(ReactiveTransactions.HOOK_PROPERTY, Boolean.class, false);
 	}
 
 	private ConfigurableListableBeanFactory beans() {
@@ -94,10 +90,8 @@ public final class CacheManagerPostProcessor
 		if (Transaction.SUPPORTED && caches().hasNames()) {
 			TransactionObserver.observe(bean);
 		}
-		if (caches().hasNames() && !this.hooked) {
-			ReactiveTransactions.observe(bean, caches().openTransactions());
-		}
 		if (caches().hasNames()) {
+			ReactiveTransactions.observe(bean, caches().openTransactions());
 			CacheCall.observe(bean, beans());
 		}
 		if (!(bean instanceof CacheManager || AclCaches.canObserve(bean.getClass())) || !needsProxy(bean.getClass())) {

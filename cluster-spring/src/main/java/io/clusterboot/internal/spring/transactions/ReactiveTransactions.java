@@ -77,7 +77,9 @@ public final class ReactiveTransactions {
 		return PRESENT ? Synchronization.find(source) : null;
 	}
 
-	/** Reports the transactions of an object, if it is a reactive manager. */
+	/**
+	 * Reports the transactions that no hook finds, if an object is a reactive manager.
+	 */
 	public static void observe(Object candidate, OpenTransactions open) {
 		if (PRESENT) {
 			Listener.addTo(candidate, open);
@@ -94,7 +96,7 @@ public final class ReactiveTransactions {
 
 		@Override
 		public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
-			if (failure == null && !execution.isReadOnly()) {
+			if (failure == null && !execution.isReadOnly() && !ReactorHook.isAnyInstalled()) {
 				this.open.onBegin(execution);
 			}
 		}

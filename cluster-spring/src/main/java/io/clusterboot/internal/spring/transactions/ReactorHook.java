@@ -1,8 +1,9 @@
 package io.clusterboot.internal.spring.transactions;
 
-import java.util.Set;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
@@ -24,10 +25,8 @@ import reactor.core.scheduler.Schedulers;
  */
 final class ReactorHook {
 
-	/** Reactor joins a chain of one of these into one operator, unless it is wrapped. */
-	private static final Set<String> FLATTENED = Set.of("MonoIgnoreThen", "MonoWhen", "MonoZip", "MonoDelayUntil",
-			"MonoFirstWithSignal", "FluxConcatArray", "FluxMerge", "FluxMergeComparing", "FluxZip",
-			"FluxFirstWithSignal");
+	/** More {@link JoiningOperators} are nested by a loop, and must be flattened. */
+	private static final int MAX_JOINS = 32;
 
 	/** A longer chain is built in a loop, and may need all of the stack. */
 	private static final int MAX_PARENTS = 64;
@@ -45,15 +44,19 @@ final class ReactorHook {
 
 	private final Function<? super Publisher<Object>, ? extends Publisher<Object>> wrapping;
 
-	private int users;
+	private final AtomicInteger users = new AtomicInteger();
 
 	private ReactorHook(String name, Function<? super Publisher<Object>, ? extends Publisher<Object>> wrapping) {
 		this.key = ReactorHook.class.getName() + "." + name;
 		this.wrapping = wrapping;
 	}
 
+	static boolean isAnyInstalled() {
+		return EACH_OPERATOR.users.get() > 0 || SPARING.users.get() > 0;
+	}
+
 	synchronized Runnable install() {
-		if (this.users++ == 0) {
+		if (this.users.getAndIncrement() == 0) {
 			Hooks.onEachOperator(this.key, this.wrapping);
 			// With subscribeOn, the code of defer and fromRunnable precedes all signals.
 			Schedulers.onScheduleHook(this.key, TransactionSubscriber::carry);
@@ -63,7 +66,7 @@ final class ReactorHook {
 	}
 
 	private synchronized void uninstall(AtomicBoolean installed) {
-		if (installed.getAndSet(false) && --this.users == 0) {
+		if (installed.getAndSet(false) && this.users.decrementAndGet() == 0) {
 			Hooks.resetOnEachOperator(this.key);
 			Schedulers.resetOnScheduleHook(this.key);
 		}
@@ -74,30 +77,57 @@ final class ReactorHook {
 	 * thread-local values for each signal.
 	 */
 	private static Publisher<Object> wrap(Publisher<Object> source) {
-		if (source instanceof Callable || source instanceof Bound || isSpared(source)) {
+		if (source instanceof Callable || source instanceof Bound || startOf(source) == null) {
+			return source;
+		}
+		int joins = JoiningOperators.includes(source) ? 1 + joinsAbove(source) : 0;
+		if (joins > MAX_JOINS) {
 			return source;
 		}
 		if (source instanceof Mono<Object> mono) {
-			return new BoundMono(mono);
+			return new BoundMono(mono, joins);
 		}
 		return (source instanceof Flux<Object> flux && !(flux instanceof ConnectableFlux)
-				&& !(flux instanceof GroupedFlux)) ? new BoundFlux(flux) : LIFT.apply(source);
+				&& !(flux instanceof GroupedFlux)) ? new BoundFlux(flux, joins) : LIFT.apply(source);
 	}
 
-	private static boolean isSpared(Publisher<Object> source) {
-		Object operator = source;
-		int parents = 0;
-		while (operator instanceof Scannable scannable && parents < MAX_PARENTS) {
-			operator = scannable.scanUnsafe(Scannable.Attr.PARENT);
-			parents++;
+	/** Returns the first operator of a chain, or null if the chain is too long. */
+	private static @Nullable Object startOf(Object last) {
+		Object operator = last;
+		for (int parents = 0; parents < MAX_PARENTS; parents++) {
+			Object parent = (operator instanceof Scannable scannable) ? scannable.scanUnsafe(Scannable.Attr.PARENT)
+					: null;
+			if (parent == null || (operator instanceof Bound bound && bound.joins() > 0)) {
+				return operator;
+			}
+			operator = parent;
 		}
-		return parents == MAX_PARENTS || FLATTENED.contains(source.getClass().getSimpleName());
+		return null;
+	}
+
+	private static int joinsAbove(Object joining) {
+		List<Object> inputs = JoiningOperators.inputsOf(joining);
+		if (inputs == null) {
+			return MAX_JOINS;
+		}
+		int joins = 0;
+		for (Object input : inputs) {
+			Object start = startOf(input);
+			if (start == null || JoiningOperators.includes(start)) {
+				return MAX_JOINS;
+			}
+			joins = Math.max(joins, (start instanceof Bound bound) ? bound.joins() : 0);
+		}
+		return joins;
 	}
 
 	/** It has the attributes of its source, and so takes its place in a chain. */
 	private interface Bound extends Scannable {
 
 		Publisher<Object> source();
+
+		/** Returns the depth of a joining operator among its like, or else 0. */
+		int joins();
 
 		@Override
 		@SuppressWarnings("rawtypes")
@@ -116,8 +146,16 @@ final class ReactorHook {
 
 		private final Mono<Object> source;
 
-		BoundMono(Mono<Object> source) {
+		private final int joins;
+
+		BoundMono(Mono<Object> source, int joins) {
 			this.source = source;
+			this.joins = joins;
+		}
+
+		@Override
+		public int joins() {
+			return this.joins;
 		}
 
 		@Override
@@ -136,8 +174,16 @@ final class ReactorHook {
 
 		private final Flux<Object> source;
 
-		BoundFlux(Flux<Object> source) {
+		private final int joins;
+
+		BoundFlux(Flux<Object> source, int joins) {
 			this.source = source;
+			this.joins = joins;
+		}
+
+		@Override
+		public int joins() {
+			return this.joins;
 		}
 
 		@Override

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
 import org.springframework.aop.framework.ProxyFactory;
@@ -95,6 +96,28 @@ class ReactiveTransactionsTests {
 		open.dispose();
 		assertThat(this.seen).containsExactlyInAnyOrder("unrelated at once", "plain at once", "commit",
 				"other committed", "open rolled back");
+	}
+
+	@Test
+	void operatorsThatJoinASinkKeepTheirOwnTransaction() {
+		Sinks.One<String> sink = Sinks.one();
+		Mono<String> value = sink.asMono();
+		Flux.merge(value, Flux.empty()).subscribe((next) -> note("unrelated"));
+		Disposable open = this.operator.transactional(Mono.when(value.thenReturn("then").doOnNext(this::note),
+				Mono.zip(Mono.just(1), value).doOnNext((both) -> note("zip")), Mono.never()))
+			.subscribe();
+		this.operator.transactional(Mono.fromCallable(() -> sink.tryEmitValue("value"))).block();
+		open.dispose();
+		assertThat(this.seen).containsExactly("unrelated at once", "commit", "then rolled back", "zip rolled back");
+	}
+
+	@Test
+	void transactionHasNoStandInWhileAHookFindsIt() {
+		OpenTransactions open = new OpenTransactions();
+		ReactiveTransactions.observe(this.database, open);
+		assertThat(this.operator.transactional(Mono.fromCallable(open::all)).block()).isEmpty();
+		this.stop.run();
+		assertThat(this.operator.transactional(Mono.fromCallable(open::all)).block()).hasSize(1);
 	}
 
 	@Test
