@@ -1,6 +1,10 @@
 package io.clusterboot.internal.spring.cache;
 
-import java.io.File;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -19,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
@@ -44,8 +47,8 @@ final class QuickHash {
 	private static final int MAX_DEPTH = 128;
 
 	/** Further types of the JDK whose {@code toString} is their content. */
-	private static final List<Class<?>> TEXTS = List.of(URL.class, File.class, Path.class, Charset.class, BitSet.class,
-			AtomicBoolean.class, Method.class);
+	private static final List<Class<?>> TEXTS = List.of(URL.class, Path.class, Charset.class, BitSet.class,
+			Method.class);
 
 	/** These fields of a lazy association, and its transient ones, hold no data. */
 	private static final Set<String> OF_SESSION = Set.of("sessionFactoryUuid", "sessionFactoryName", "readOnly",
@@ -123,10 +126,14 @@ final class QuickHash {
 		if (sample instanceof byte[]) {
 			return (value) -> ofBytes(name, ByteBuffer.wrap((byte[]) value));
 		}
+		if (sample instanceof ByteBuffer) {
+			return (value) -> ofBytes(mix(name, ((ByteBuffer) value).position()),
+					((ByteBuffer) value).duplicate().rewind());
+		}
 		if (type.isArray()) {
 			return once((value) -> ofArray(name, value));
 		}
-		if (!type.getName().startsWith("java.") && !type.getName().startsWith("sun.")) {
+		if (!isOfJdk(type)) {
 			List<Field> fields = fieldsOf(type);
 			return once((value) -> ofFields(name, fields, value));
 		}
@@ -154,7 +161,26 @@ final class QuickHash {
 		if (sample instanceof Optional) {
 			return once((value) -> mix(name, hash(((Optional<?>) value).orElse(null))));
 		}
+		if (sample instanceof Serializable) {
+			return once(this::ofSerialForm);
+		}
 		throw new IllegalArgumentException("The content of a " + sample.getClass().getName() + " is unknown");
+	}
+
+	private static boolean isOfJdk(Class<?> type) {
+		return type.getClassLoader() == null || ClassLoader.getPlatformClassLoader().equals(type.getClassLoader());
+	}
+
+	/** The fields of the JDK are closed. Nothing ever deserializes these bytes. */
+	private long ofSerialForm(Object value) {
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+		try (SerialForm form = new SerialForm(bytes)) {
+			form.writeObject(value);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		return ofBytes(0, ByteBuffer.wrap(bytes.toByteArray()));
 	}
 
 	private Reader once(Reader reader) {
@@ -235,6 +261,32 @@ final class QuickHash {
 		long mixed = (hash + 1) * 0x9E3779B97F4A7C15L + part;
 		mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
 		return mixed ^ (mixed >>> 27);
+	}
+
+	/** It holds the hash of each part, so that the same rules and limits apply to it. */
+	private final class SerialForm extends ObjectOutputStream {
+
+		private boolean inside;
+
+		SerialForm(ByteArrayOutputStream bytes) throws IOException {
+			super(bytes);
+			enableReplaceObject(true);
+		}
+
+		@Override
+		protected Object replaceObject(Object object) {
+			if (!this.inside) {
+				this.inside = true;
+				return object;
+			}
+			try {
+				return Long.toHexString(hash(object));
+			}
+			catch (IllegalAccessException ex) {
+				throw new IllegalArgumentException(ex);
+			}
+		}
+
 	}
 
 	@FunctionalInterface

@@ -1,17 +1,26 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.GregorianCalendar;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import javax.crypto.spec.SecretKeySpec;
 
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +73,25 @@ class ValueHashTests {
 		assertThat(List.of(new Object(), Collections.nCopies(10 * QuickHash.MAX_OBJECTS, 1)))
 			.map(QuickHash.forValues()::of)
 			.containsOnly(ValueHash.NONE);
+	}
+
+	@Test
+	void quickHashReadsThePlainValuesOfTheJdk() throws Exception {
+		List<String> hashes = quickHashesOfJdkValues(1);
+		assertThat(hashes).doesNotContain(ValueHash.NONE)
+			.isEqualTo(quickHashesOfJdkValues(1))
+			.doesNotContainAnyElementsOf(quickHashesOfJdkValues(2));
+	}
+
+	private static List<String> quickHashesOfJdkValues(int number) throws Exception {
+		byte[] bytes = { 127, 0, 0, (byte) number };
+		return Stream
+			.of(Pattern.compile("a", number), new SecretKeySpec(bytes, "AES"), ByteBuffer.wrap(bytes),
+					InetAddress.getByAddress(bytes), TimeZone.getTimeZone("GMT+" + number),
+					new GregorianCalendar(2020, 1, number),
+					new AtomicReference<>(new SharedCacheTests.Shelf(1, "", number)))
+			.map(QuickHash.forValues()::of)
+			.toList();
 	}
 
 	/** Like an entity, it does not compare its content. */
