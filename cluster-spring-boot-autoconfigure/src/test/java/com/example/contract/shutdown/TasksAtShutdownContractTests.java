@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionService;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -78,7 +79,11 @@ class TasksAtShutdownContractTests {
 				start(Locking.class, Executors.newFixedThreadPool(1), "shutdown"))) {
 			stockOf(remaining).get("kept", () -> 1);
 			Future<?> worker = Steps.begin(member.getBean("pool", Executor.class), new LinkedBlockingQueue<>()::take);
+			ExecutorService ofALibrary = Executors.newFixedThreadPool(1);
+			Future<?> unrelated = Steps.begin(ofALibrary, worker::get);
+			ofALibrary.shutdown();
 			assertThat(Steps.stop(member)).succeedsWithin(Duration.ofMillis(4500));
+			unrelated.cancel(true);
 			assertThat(stockOf(remaining).get("kept")).isNotNull();
 			worker.cancel(true);
 		}

@@ -96,11 +96,12 @@ public final class ApplicationExecutors {
 			List<Object> awaited = busy.stream()
 				.filter((executor) -> waitedMs < waitMs(executor) && awaitedOf(executor, publishes) != Awaited.NONE)
 				.toList();
+			List<ThreadPoolExecutor> mayIdle = awaited.stream()
+				.filter((executor) -> awaitedOf(executor, publishes) == Awaited.UNLESS_IDLE)
+				.map((executor) -> (ThreadPoolExecutor) poolOf(executor))
+				.toList();
 			if (awaited.isEmpty() || waitedMs >= limit.toMillis() || Thread.currentThread().isInterrupted()
-					|| (awaited.stream().allMatch((executor) -> awaitedOf(executor, publishes) == Awaited.UNLESS_IDLE)
-							&& workers.areIdle(awaited.stream()
-								.mapToInt((pool) -> ((ThreadPoolExecutor) poolOf(pool)).getActiveCount())
-								.sum(), waitedMs))) {
+					|| (mayIdle.size() == awaited.size() && workers.areIdle(mayIdle, waitedMs))) {
 				busy.forEach((executor) -> deduct(executor, waitedMs));
 				return;
 			}

@@ -2,15 +2,18 @@ package io.clusterboot.internal.spring.membership;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Recognizes tasks that only wait in {@code take()} for an empty queue. A pool counts
- * them as active, and does not expose its threads. So they count as idle only while no
- * task of any pool in the JVM does something else, and a doubt costs only the usual wait.
+ * them as active, and does not expose its threads. So they are found by the names that
+ * its factory gives, and a doubt costs only the usual wait.
  */
 final class IdleWorkers {
 
@@ -24,23 +27,32 @@ final class IdleWorkers {
 
 	private boolean wereIdle;
 
-	/** Returns whether a number of running tasks was idle at two looks in a row. */
-	boolean areIdle(int tasks, long nowMs) {
+	/**
+	 * Returns whether all running tasks of some pools were idle at two looks in a row.
+	 */
+	boolean areIdle(List<ThreadPoolExecutor> pools, long nowMs) {
 		if (nowMs < this.lookAtMs) {
 			return false;
 		}
 		this.lookAtMs = nowMs + BETWEEN_LOOKS_MS;
+		Set<String> names = pools.stream().map((pool) -> pool.getThreadFactory().newThread(() -> {
+		})).filter(Objects::nonNull).map(IdleWorkers::nameOf).collect(Collectors.toSet());
 		List<StackTraceElement[]> running = Thread.getAllStackTraces()
 			.entrySet()
 			.stream()
-			.filter((thread) -> !thread.getKey().equals(Thread.currentThread()))
+			.filter((thread) -> names.contains(nameOf(thread.getKey())))
 			.map(Map.Entry::getValue)
 			.filter((stack) -> isIn(stack, "runWorker") && !isIn(stack, "getTask"))
 			.toList();
 		boolean before = this.wereIdle;
-		// virtual threads are not listed
-		this.wereIdle = running.size() >= tasks && running.stream().allMatch(IdleWorkers::takes);
+		// a virtual or renamed thread is missing
+		this.wereIdle = running.size() >= pools.stream().mapToInt(ThreadPoolExecutor::getActiveCount).sum()
+				&& running.stream().allMatch(IdleWorkers::takes);
 		return before && this.wereIdle;
+	}
+
+	private static String nameOf(Thread thread) {
+		return thread.getName().replaceFirst("\\d+$", "");
 	}
 
 	private static boolean isIn(StackTraceElement[] stack, String method) {
