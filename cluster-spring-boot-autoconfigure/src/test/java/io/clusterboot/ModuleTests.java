@@ -68,7 +68,7 @@ class ModuleTests {
 			Map.entry("JdbcLeaseStore", "is released in this package, and only delegates"),
 			Map.entry("LegacyPrefixApplicationListener", "translates properties"),
 			Map.entry("LegacyProperties", "translates properties"), Map.entry("SourcedProperty", "is a property"),
-			Map.entry("LoopbackAddressCheck", "checks properties"),
+			Map.entry("ShutdownTimes", "reads properties"), Map.entry("LoopbackAddressCheck", "checks properties"),
 			Map.entry("ResolvedSettings", "is the result of the properties"),
 			Map.entry("VoteExpiry", "is the type of a property"), Map.entry("WitnessCheck", "checks properties"),
 			Map.entry("StartCheck", "checks properties"), Map.entry("RunTimeBeans", "registers beans"),
