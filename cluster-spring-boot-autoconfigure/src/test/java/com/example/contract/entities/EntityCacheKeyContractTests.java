@@ -98,6 +98,17 @@ class EntityCacheKeyContractTests {
 		as("bob", (bob) -> assertThat(bob.gift("ann", "bob")).startsWith("bob"));
 	}
 
+	@Test
+	void anIdThatContinuesAnotherSharesNoResult() {
+		EntityApplications.local(Generators.class, FrequentTraveller.class)
+			.withBean(CacheManager.class, () -> this.caches)
+			.run((context) -> {
+				ClusterEntities entities = context.getBean(ClusterEntities.class);
+				String first = entities.get(Traveller.class, "ann").visa("lee-us");
+				assertThat(entities.get(Traveller.class, "ann-lee").visa("us")).isNotEqualTo(first);
+			});
+	}
+
 	private void assertCachedUntilEvictionOf(String key, Supplier<String> read) {
 		String first = read.get();
 		assertThat(read.get()).isEqualTo(first);
@@ -138,6 +149,8 @@ class EntityCacheKeyContractTests {
 
 		String status();
 
+		String visa(String country);
+
 		String gift(String from, String to);
 
 		String[] card();
@@ -154,7 +167,7 @@ class EntityCacheKeyContractTests {
 
 		public Month joined;
 
-		private String id;
+		public String id;
 
 		@Override
 		public void activate(EntityContext context) {
@@ -219,6 +232,12 @@ class EntityCacheKeyContractTests {
 		@Cacheable(keyGenerator = "byEncodedId", sync = true)
 		public CompletableFuture<String> meal() {
 			return CompletableFuture.completedFuture(compute());
+		}
+
+		@Override
+		@Cacheable(key = "target.id + '-' + #country")
+		public String visa(String country) {
+			return compute();
 		}
 
 		private String compute() {

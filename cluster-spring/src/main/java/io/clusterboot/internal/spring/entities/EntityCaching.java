@@ -43,6 +43,9 @@ final class EntityCaching extends CacheInterceptor {
 	/** The literals before and after the first variable part of an expression. */
 	private static final Pattern LITERALS = Pattern.compile("(?:'([^']*)')?[^']*(?:'([^']*)')?");
 
+	/** No such id is the start of another. */
+	private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
 	private static final int MAX_KEYS = 1000;
 
 	private final Set<String> read = new HashSet<>();
@@ -136,7 +139,7 @@ final class EntityCaching extends CacheInterceptor {
 					&& Collections.disjoint(EntityCaching.this.writtenByOthers, getCacheNames());
 			if (EntityCaching.this.withoutId.add(getMethod())) {
 				Loggers.ENTITIES.warn(
-						"A cache key lacks the id of its entity: the result of {} {}. Use target.id in the key, or move a result that all ids share to another bean",
+						"A cache key lacks the id of its entity: the result of {} {}. Begin the key with the unchanged target.id and a separator that no id contains, or move a result that all ids share to another bean",
 						getMethod(),
 						mayChange ? "gets the id added, so evictions by other ids or through a CacheManager miss it"
 								: "is not cached, because other code may write by that key");
@@ -173,7 +176,9 @@ final class EntityCaching extends CacheInterceptor {
 			String text = key.toString();
 			return text.equals(this.id) || (containsId(text, Character::isDigit)
 					&& (this.instance.readsId().computeIfAbsent(getOperation(), (first) -> readsId(key, result))
-							|| beginsWithId(key, text)));
+							|| beginsWithId(key, text))
+					// the end of one id may look like the argument of another
+					&& !(getOperation() instanceof CacheableOperation && isShared(key)));
 		}
 
 		/** Several ids can occur in a key by chance, but only one as its first part. */
@@ -187,8 +192,8 @@ final class EntityCaching extends CacheInterceptor {
 			}
 			String start = Objects.toString(literals.group(1), "") + this.id;
 			String separator = literals.group(2);
-			return (separator != null) ? !this.id.contains(separator) && text.startsWith(start + separator)
-					: text.equals(start);
+			return (separator != null) ? (!this.id.contains(separator) || UUID_TEXT.matcher(this.id).matches())
+					&& text.startsWith(start + separator) : text.equals(start);
 		}
 
 		/** Whether the id may be in a key in another form, such as a hash. */
