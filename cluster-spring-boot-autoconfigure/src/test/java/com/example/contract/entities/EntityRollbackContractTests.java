@@ -151,12 +151,12 @@ class EntityRollbackContractTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "steps", "state" })
-	void changeDuringTheTransactionOfAnyBeanDiscards(String way) {
+	@CsvSource({ "steps, 0", "state, 2" })
+	void aChangeDuringTheTransactionOfABeanDiscardsOnlyInACallback(String way, int total) {
 		Ledger ledger = this.entities.get(Ledger.class, way);
 		ledger.open(1);
 		ledger.failIn(way);
-		assertThat(ledger.total()).isZero();
+		assertThat(ledger.total()).isEqualTo(total);
 	}
 
 	@Test
@@ -567,7 +567,7 @@ class EntityRollbackContractTests {
 		@Override
 		public void failIn(String way) {
 			if (way.equals("steps")) {
-				this.stock.runAndRollBack(List.of(() -> this.marks[this.marks.length - 1]++));
+				this.stock.runAndRollBack(() -> this.marks[this.marks.length - 1]++);
 			}
 			else {
 				this.stock.raiseAndRollBack(this.rows.get(0));
@@ -668,14 +668,14 @@ class EntityRollbackContractTests {
 		}
 
 		@Transactional(JDBC)
-		void runAndRollBack(List<Runnable> steps) {
-			steps.forEach(Runnable::run);
+		void runAndRollBack(Runnable... steps) {
+			List.of(steps).forEach(Runnable::run);
 			TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
 		}
 
 		@Transactional(JDBC)
 		void raiseAndRollBack(Row row) {
-			runAndRollBack(List.of(row.amount()::incrementAndGet));
+			runAndRollBack(row.amount()::incrementAndGet);
 		}
 
 		void tryToSave(List<Integer> sizes) {

@@ -1,12 +1,18 @@
 package io.clusterboot.internal.spring.entities;
 
 import java.lang.StackWalker.StackFrame;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,11 +22,13 @@ import io.clusterboot.internal.logging.Loggers;
 import org.springframework.aop.SpringProxy;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.NativeDetector;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Tells the code and the data of a class of entities from those of other beans. Only the
@@ -42,7 +50,16 @@ final class EntityCode {
 
 	private final Map<Class<?>, Boolean> foreignTypes = new ConcurrentHashMap<>();
 
-	EntityCode(Class<?> type, ListableBeanFactory beans) {
+	private final Map<Class<?>, Boolean> helperTypes = new ConcurrentHashMap<>();
+
+	/** Their classes do not tell beans such as a map from the state of an entity. */
+	private final Set<Object> singletons = Collections.newSetFromMap(new IdentityHashMap<>());
+
+	EntityCode(Class<?> type, ConfigurableListableBeanFactory beans) {
+		Stream.of(beans.getSingletonNames())
+			.map(beans::getSingleton)
+			.filter(Objects::nonNull)
+			.forEach(this.singletons::add);
 		this.type = type;
 		this.beans = beans;
 	}
@@ -72,9 +89,38 @@ final class EntityCode {
 				: Runner.BEAN_WITH_OBJECTS;
 	}
 
+	/**
+	 * Whether an object in a field may run a transaction for the entity: it takes a
+	 * callback, or has a template without being a bean.
+	 */
+	boolean isHelper(Object value) {
+		return this.helperTypes.computeIfAbsent(value.getClass(),
+				(key) -> Stream
+					.concat(Stream.of(ClassUtils.getUserClass(key)), ClassUtils.getAllInterfacesAsSet(value).stream())
+					.filter((each) -> !Proxy.isProxyClass(each) && isOfApplication(each))
+					.anyMatch((each) -> takesCallback(each) || (!isBean(key) && hasTemplate(each))));
+	}
+
+	private boolean takesCallback(Class<?> other) {
+		return methodsOf(other).filter(
+				(method) -> !Modifier.isPrivate(method.getModifiers()) && isOfApplication(method.getDeclaringClass()))
+			.flatMap((method) -> Stream.of(method.getParameterTypes()))
+			.anyMatch(this::isCallback);
+	}
+
+	private static boolean hasTemplate(Class<?> other) {
+		return membersOf(other, Class::getDeclaredFields).map(Field::getType)
+			.anyMatch(EntityCode::controlsTransactions);
+	}
+
+	private static boolean isOfApplication(Class<?> type) {
+		return !type.getName().startsWith("java.") && !type.getName().startsWith("io.clusterboot.entities.")
+				&& !INFRASTRUCTURE.matcher(type.getName()).matches();
+	}
+
 	/** Whether the content of an object is no part of the state of an entity. */
 	boolean isForeign(Object value) {
-		return this.foreignTypes.computeIfAbsent(value.getClass(),
+		return this.singletons.contains(value) || this.foreignTypes.computeIfAbsent(value.getClass(),
 				(key) -> INFRASTRUCTURE.matcher(key.getName()).matches() || Proxy.isProxyClass(key) || isBean(key));
 	}
 
@@ -91,7 +137,8 @@ final class EntityCode {
 
 	/** Whether a parameter can be the entity, its transaction, or a piece of its code. */
 	private boolean isCallback(Class<?> parameter) {
-		if (hasCodeIn(parameter) || controlsTransactions(parameter)) {
+		if (hasCodeIn(parameter) || controlsTransactions(parameter)
+				|| (parameter.isArray() && isCallback(parameter.getComponentType()))) {
 			return true;
 		}
 		if (!parameter.isInterface() || parameter.isSealed() || Iterable.class.isAssignableFrom(parameter)) {
@@ -112,11 +159,15 @@ final class EntityCode {
 	}
 
 	private static Stream<Method> methodsOf(Class<?> type) {
+		return membersOf(type, type.isInterface() ? Class::getMethods : ReflectionUtils::getAllDeclaredMethods);
+	}
+
+	private static <M> Stream<M> membersOf(Class<?> type, Function<Class<?>, M[]> reader) {
 		try {
-			return Stream.of(type.getMethods());
+			return Stream.of(reader.apply(type));
 		}
-		catch (LinkageError optionalDependency) {
-			Loggers.ENTITIES.debug("The methods of {} are unknown", type.getName(), optionalDependency);
+		catch (IllegalStateException | LinkageError optionalDependency) {
+			Loggers.ENTITIES.debug("The members of {} are unknown", type.getName(), optionalDependency);
 			return Stream.empty();
 		}
 	}

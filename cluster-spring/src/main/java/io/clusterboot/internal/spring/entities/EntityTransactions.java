@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.internal.spring.entities.EntityCode.Runner;
@@ -37,7 +36,7 @@ import org.springframework.util.ReflectionUtils;
  * <li>Any other one that its code runs in counts if the turn may have changed a field.
  * Otherwise the rollback has left nothing behind, and unsaved fields would be lost. So
  * does the template of a bean that gets objects from an instance with a template.
- * <li>The remaining ones count if a field has changed during the transaction.
+ * <li>The remaining ones of other beans never count.
  * </ul>
  */
 final class EntityTransactions implements TransactionObserver.Watcher, Transaction.Participant {
@@ -60,8 +59,7 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 
 	private final List<String> operatorNames = new ArrayList<>();
 
-	/** The fields at the begin of each transaction on the thread of the turn. */
-	private @Nullable Map<TransactionExecution, Snapshot> atBegin;
+	private boolean hasHelper;
 
 	private volatile Snapshot beforeTurn = Snapshot.UNKNOWN;
 
@@ -78,12 +76,9 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 		this.type = type;
 	}
 
-	/** Returns whether there are any. */
-	static boolean observeManagers(BeanFactory beans) {
-		List<TransactionManager> managers = beans.getBeanProvider(TransactionManager.class).stream().toList();
-		managers.forEach(TransactionObserver::observe);
+	static void observeManagers(BeanFactory beans) {
+		beans.getBeanProvider(TransactionManager.class).forEach(TransactionObserver::observe);
 		TransactionObserver.watchOtherThreads(EntityTransactions::onRollbackOfAnotherThread);
-		return !managers.isEmpty();
 	}
 
 	/** Reads the fields of an instance, whose managers may be no beans. */
@@ -97,6 +92,7 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 			.observe((value instanceof TransactionTemplate template) ? template.getTransactionManager() : value);
 		this.hasTemplate |= value instanceof TransactionOperations || value instanceof PlatformTransactionManager;
 		this.hasOperator |= value instanceof TransactionalOperator || value instanceof ReactiveTransactionManager;
+		this.hasHelper |= value != null && code().isHelper(value);
 		if (value instanceof TransactionalOperator) {
 			// an operator has no getter for its definition
 			ReflectionUtils.doWithFields(value.getClass(), (field) -> {
@@ -121,7 +117,6 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 
 	void leave() {
 		TransactionObserver.watch(null);
-		this.atBegin = null;
 	}
 
 	/** An asynchronous turn ends after it has left its thread. */
@@ -133,7 +128,7 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 	}
 
 	private boolean watchesCallbacks() {
-		return this.type.callbacksDiscard && (this.hasTemplate || this.hasOperator || this.type.hasManagers);
+		return this.type.callbacksDiscard && (this.hasTemplate || this.hasOperator || this.hasHelper);
 	}
 
 	private Snapshot snapshot() {
@@ -167,11 +162,6 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 			join(transaction);
 			return;
 		}
-		if (watchesCallbacks() && !execution.isReadOnly()) {
-			Map<TransactionExecution, Snapshot> snapshots = (this.atBegin != null) ? this.atBegin : new WeakHashMap<>();
-			snapshots.put(execution, snapshot());
-			this.atBegin = snapshots;
-		}
 		if (transaction != null) {
 			// A nested transaction does not replace the participant of its outer one
 			transaction.join(Stage.ENTITIES, this.instance, () -> new BegunInTurn(execution));
@@ -197,27 +187,21 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 
 	private boolean counts(TransactionExecution execution) {
 		boolean mayBeOwn = execution.getTransactionName().isEmpty() && this.hasTemplate;
-		if (!watchesCallbacks()) {
+		if (!this.type.callbacksDiscard) {
 			return mayBeOwn;
 		}
 		boolean writes = !execution.isReadOnly();
 		return switch (code().runner()) {
 			case ENTITY -> mayBeOwn || (writes && mayHaveChanged());
-			case BEAN_WITH_OBJECTS -> (mayBeOwn && writes) ? mayHaveChanged() : hasChangedDuring(execution);
-			case BEAN_WITH_VALUES -> hasChangedDuring(execution);
+			case BEAN_WITH_OBJECTS -> mayBeOwn && writes && mayHaveChanged();
+			case BEAN_WITH_VALUES -> false;
 			case NOT_CALLED_BY_ENTITY -> mayBeOwn;
 		};
 	}
 
-	private boolean hasChangedDuring(TransactionExecution execution) {
-		Map<TransactionExecution, Snapshot> snapshots = this.atBegin;
-		Snapshot before = (snapshots != null) ? snapshots.get(execution) : null;
-		return before != null && before.isKnown() && !before.matches(snapshot());
-	}
-
 	private boolean mayHaveChanged() {
 		Snapshot before = this.beforeTurn;
-		if (!before.isKnown() && RUNNING.contains(this)) {
+		if (!before.isKnown() && (RUNNING.contains(this) || !watchesCallbacks())) {
 			this.type.warnOfUnknownFields();
 		}
 		return !before.matches(snapshot());

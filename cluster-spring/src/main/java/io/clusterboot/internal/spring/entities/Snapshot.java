@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.net.URL;
+import java.nio.Buffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
@@ -145,7 +148,10 @@ final class Snapshot {
 		if (value instanceof AtomicReference<?> reference) {
 			return parts.add(reference.get());
 		}
-		if (value instanceof CharSequence text && text.length() > room) {
+		if (value instanceof Map.Entry<?, ?> entry) {
+			return parts.add(entry.getKey()) && parts.add(entry.getValue());
+		}
+		if (lengthOf(value) > room) {
 			return false;
 		}
 		// These change without a change of their hash code
@@ -153,6 +159,20 @@ final class Snapshot {
 		boolean byText = value instanceof CharSequence || name.startsWith("java.util.concurrent.atomic.")
 				|| name.endsWith("SummaryStatistics");
 		return parts.add(byText ? value.toString() : value.hashCode());
+	}
+
+	/** Returns how many elements the text or the hash code of a value reads. */
+	private static int lengthOf(Object value) {
+		if (value instanceof CharSequence text) {
+			return text.length();
+		}
+		if (value instanceof Buffer buffer) {
+			return buffer.remaining();
+		}
+		if (value instanceof AtomicLongArray numbers) {
+			return numbers.length();
+		}
+		return (value instanceof AtomicIntegerArray numbers) ? numbers.length() : 0;
 	}
 
 	private static boolean add(Collection<?> elements, List<@Nullable Object> parts, int room) {
