@@ -299,8 +299,8 @@ final class EntityHost {
 
 		/**
 		 * Handles the replies to other members when all hosts stop. Their calls may
-		 * continue until this process is killed or its store closes, so each is saved at
-		 * once. A host that has drained names the next one, which may still serve.
+		 * continue until this process is killed or its store closes, so each is saved
+		 * soon. A host that has drained names the next one, which may still serve.
 		 */
 		private Consumer<Reply> atShutdown(NodeId sender, EntityKey entity, Consumer<Reply> onReply) {
 			Hosts hosts = EntityHost.this.network.hosts(entity.type());
@@ -310,7 +310,7 @@ final class EntityHost {
 			return (reply) -> {
 				if (reply instanceof Reply.Value && EntityHost.this.workers.call((now) -> this.placement.isLastResort()
 						? this.state.instanceOf(entity.id()) : null) instanceof EntityInstance instance) {
-					instance.saveAfterCall();
+					instance.saveSoon();
 				}
 				onReply.accept(reply.equals(new Reply.Redirect(null)) ? new Reply.Redirect(hosts.next()) : reply);
 			};

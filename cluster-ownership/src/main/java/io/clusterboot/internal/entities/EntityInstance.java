@@ -23,6 +23,9 @@ final class EntityInstance implements EntityContext {
 
 	private static final int MAX_TIMERS = 1000;
 
+	/** Many calls share one passivation, which may take much longer than a call. */
+	private static final long SAVE_AFTER_MS = 1000;
+
 	private final EntityWorkers workers;
 
 	final EntityType type;
@@ -41,6 +44,9 @@ final class EntityInstance implements EntityContext {
 	private List<ScheduledRun> runs = List.of();
 
 	private boolean destroyed;
+
+	/** Only turns use it. */
+	private boolean savesSoon;
 
 	/** The thread that runs a turn. The lock of the workers guards it. */
 	@Nullable Thread thread;
@@ -64,9 +70,10 @@ final class EntityInstance implements EntityContext {
 	}
 
 	/** Lets an entity that may buffer its changes save them. Call it in a turn. */
-	void saveAfterCall() {
-		if (this.entity instanceof TrackedEntity tracked && tracked.hasPassivation()) {
-			passivateAfterCall();
+	void saveSoon() {
+		if (!this.savesSoon && this.entity instanceof TrackedEntity tracked && tracked.hasPassivation()) {
+			this.savesSoon = true;
+			this.workers.timer.after(SAVE_AFTER_MS, this::passivateAfterCall);
 		}
 	}
 

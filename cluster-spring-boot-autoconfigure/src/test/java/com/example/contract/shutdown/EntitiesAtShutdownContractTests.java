@@ -102,6 +102,13 @@ class EntitiesAtShutdownContractTests {
 			saved.get();
 			Set<Integer> counts = callAll(frontEnd);
 			Members.await(() -> this.store.total() == 40);
+			AtomicInteger saves = new AtomicInteger();
+			this.store.writer = (save) -> {
+				saves.incrementAndGet();
+				save.run();
+			};
+			IntStream.range(0, 100).forEach((call) -> frontEnd.get(Tally.class, "busy").add());
+			assertThat(saves).hasValueLessThan(25);
 			return counts;
 		});
 		assertThat(Steps.stop(host)).succeedsWithin(Duration.ofSeconds(25));
