@@ -108,6 +108,18 @@ class ReactiveEventContractTests {
 	}
 
 	@Test
+	void aSourceThatIsAppendedRunsAfterADelayedError() {
+		this.members.start(Shop.class);
+		AtomicInteger audits = new AtomicInteger();
+		Mono<Integer> audit = Mono.fromCallable(audits::incrementAndGet);
+		Mono<Integer> fails = Mono.error(new IllegalStateException("declined"));
+		Flux.concatDelayError(fails, Mono.just(0)).concatWith(audit).onErrorComplete().blockLast();
+		Flux.mergeDelayError(8, fails, Mono.just(0)).mergeWith(audit).onErrorComplete().blockLast();
+		Mono.whenDelayError(fails, Mono.just(0)).and(audit).onErrorComplete().block();
+		assertThat(audits).hasValue(3);
+	}
+
+	@Test
 	void automaticContextPropagationDoesNoMoreWork() {
 		AtomicInteger reads = new AtomicInteger();
 		IntSupplier readsOfAChain = () -> {

@@ -39,6 +39,15 @@ final class JoiningOperators {
 		return NAMES.contains(operator.getClass().getName());
 	}
 
+	/**
+	 * Reactor delays the errors of an appended source only if it can flatten the chain.
+	 */
+	static boolean delaysErrors(Object operator) {
+		Field flag = ReflectionUtils.findField(operator.getClass(), "delayError");
+		return flag != null
+				&& (!flag.trySetAccessible() || Boolean.TRUE.equals(ReflectionUtils.getField(flag, operator)));
+	}
+
 	/** Returns null if the fields are not readable. */
 	static @Nullable List<Object> inputsOf(Object operator) {
 		List<Field> fields = FIELDS.computeIfAbsent(operator.getClass(), JoiningOperators::fieldsOf);

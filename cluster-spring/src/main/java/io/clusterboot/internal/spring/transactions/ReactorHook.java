@@ -107,7 +107,7 @@ final class ReactorHook {
 
 	private static int joinsAbove(Object joining) {
 		List<Object> inputs = JoiningOperators.inputsOf(joining);
-		if (inputs == null) {
+		if (inputs == null || JoiningOperators.delaysErrors(joining)) {
 			return MAX_JOINS;
 		}
 		int joins = 0;
