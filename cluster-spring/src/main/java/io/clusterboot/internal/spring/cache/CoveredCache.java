@@ -47,6 +47,9 @@ final class CoveredCache {
 	private volatile Consumer<Object> onStore = (key) -> {
 	};
 
+	private volatile Runnable beforeClearing = () -> {
+	};
+
 	private volatile long changedByOthersAt = Versions.FIRST;
 
 	/**
@@ -109,7 +112,8 @@ final class CoveredCache {
 	}
 
 	/** Sets what takes the key of each store, before any other store can follow. */
-	void watchStores(Consumer<Object> onStore) {
+	void watchStores(Consumer<Object> onStore, Runnable beforeClearing) {
+		this.beforeClearing = beforeClearing;
 		this.onStore = onStore;
 	}
 
@@ -384,6 +388,7 @@ final class CoveredCache {
 	}
 
 	void dropAll() {
+		this.beforeClearing.run();
 		forEachTarget(Cache::clear);
 	}
 

@@ -48,7 +48,7 @@ final class KeySearch {
 	/** Evicts the key of a fingerprint within the bound, unless its value is right. */
 	void evictUnless(String fingerprint, Predicate<@Nullable Object> right) {
 		if (!this.started.getAndSet(true)) {
-			this.local.watchStores(this::onStore);
+			this.local.watchStores(this::onStore, this::forgetAll);
 			QuickHash hash = QuickHash.forKeys();
 			this.local.forEachTarget((target) -> CacheProviders.forEachKey(target, (key) -> add(Entry.of(key, hash))));
 		}
@@ -68,8 +68,11 @@ final class KeySearch {
 
 	private void onStore(Object key) {
 		add(Entry.of(key, QuickHash.forKeys()));
-		for (int check = 0; check < CHECKS_PER_STORE && !this.entries.isEmpty(); check++) {
-			Entry oldest = this.entries.remove();
+		for (int check = 0; check < CHECKS_PER_STORE; check++) {
+			Entry oldest = this.entries.poll();
+			if (oldest == null) {
+				return;
+			}
 			if (this.local.contains(oldest.key())) {
 				this.entries.add(oldest);
 			}
@@ -77,6 +80,11 @@ final class KeySearch {
 				remove(oldest);
 			}
 		}
+	}
+
+	private synchronized void forgetAll() {
+		this.byPart.clear();
+		this.entries.clear();
 	}
 
 	private synchronized void add(Entry entry) {
