@@ -590,17 +590,17 @@ class EntityRollbackContractTests {
 	@ClusterEntity(Visits.class)
 	static class CountedVisits implements Visits {
 
-		private final Check check;
+		private final List<Check> checks;
 
 		private int count;
 
 		CountedVisits(PlatformTransactionManager transactionManager) {
-			this.check = new Check(new TransactionTemplate(transactionManager));
+			this.checks = List.of(new Check(new TransactionTemplate(transactionManager)));
 		}
 
 		@Override
 		public int checkAndCount() {
-			this.check.template().executeWithoutResult(TransactionStatus::setRollbackOnly);
+			this.checks.get(0).template().executeWithoutResult(TransactionStatus::setRollbackOnly);
 			return ++this.count;
 		}
 

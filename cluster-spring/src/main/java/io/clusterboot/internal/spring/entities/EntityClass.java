@@ -40,6 +40,8 @@ final class EntityClass {
 	/** Whether a rollback around a callback of an instance can discard it. */
 	final boolean callbacksDiscard;
 
+	final boolean hasManagers;
+
 	private final String beanName;
 
 	private final ConfigurableListableBeanFactory beans;
@@ -54,9 +56,7 @@ final class EntityClass {
 		this.code = SingletonSupplier.of(() -> new EntityCode(this.type, beans));
 		this.callbacksDiscard = beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class)
 			.getProperty("clusterboot.transactions.callbacks-discard-entities", Boolean.class, true);
-		if (Transaction.SUPPORTED) {
-			EntityTransactions.observeManagers(beans);
-		}
+		this.hasManagers = Transaction.SUPPORTED && EntityTransactions.observeManagers(beans);
 	}
 
 	EntityBean create(@Nullable ActiveEntities active) {
@@ -96,7 +96,7 @@ final class EntityClass {
 	void warnOfUnknownFields() {
 		this.notices.warnOnce("entities.fields-unknown", this.beanName,
 				"A rollback discards an entity that may be unchanged: the fields of " + this.type.getName()
-						+ " are too large or not readable, or its helper is in no field. Save them in each call, or see clusterboot.transactions.callbacks-discard-entities");
+						+ " are too large to compare, or cannot be read. Save them in each call, or see clusterboot.transactions.callbacks-discard-entities");
 	}
 
 	void warnOfWriteAfterRollback() {

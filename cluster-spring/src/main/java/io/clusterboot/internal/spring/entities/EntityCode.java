@@ -1,7 +1,6 @@
 package io.clusterboot.internal.spring.entities;
 
 import java.lang.StackWalker.StackFrame;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,7 +26,6 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Tells the code and the data of a class of entities from those of other beans. Only the
@@ -49,8 +46,6 @@ final class EntityCode {
 	private final Map<Class<?>, Boolean> beanTypes = new ConcurrentHashMap<>();
 
 	private final Map<Class<?>, Boolean> foreignTypes = new ConcurrentHashMap<>();
-
-	private final Map<Class<?>, Boolean> helperTypes = new ConcurrentHashMap<>();
 
 	/** Their classes do not tell beans such as a map from the state of an entity. */
 	private final Set<Object> singletons = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -87,35 +82,6 @@ final class EntityCode {
 		}
 		return parameters.stream().allMatch(ClassUtils::isSimpleValueType) ? Runner.BEAN_WITH_VALUES
 				: Runner.BEAN_WITH_OBJECTS;
-	}
-
-	/**
-	 * Whether an object in a field may run a transaction for the entity: it takes a
-	 * callback, or has a template without being a bean.
-	 */
-	boolean isHelper(Object value) {
-		return this.helperTypes.computeIfAbsent(value.getClass(),
-				(key) -> Stream
-					.concat(Stream.of(ClassUtils.getUserClass(key)), ClassUtils.getAllInterfacesAsSet(value).stream())
-					.filter((each) -> !Proxy.isProxyClass(each) && isOfApplication(each))
-					.anyMatch((each) -> takesCallback(each) || (!isBean(key) && hasTemplate(each))));
-	}
-
-	private boolean takesCallback(Class<?> other) {
-		return methodsOf(other).filter(
-				(method) -> !Modifier.isPrivate(method.getModifiers()) && isOfApplication(method.getDeclaringClass()))
-			.flatMap((method) -> Stream.of(method.getParameterTypes()))
-			.anyMatch(this::isCallback);
-	}
-
-	private static boolean hasTemplate(Class<?> other) {
-		return membersOf(other, Class::getDeclaredFields).map(Field::getType)
-			.anyMatch(EntityCode::controlsTransactions);
-	}
-
-	private static boolean isOfApplication(Class<?> type) {
-		return !type.getName().startsWith("java.") && !type.getName().startsWith("io.clusterboot.entities.")
-				&& !INFRASTRUCTURE.matcher(type.getName()).matches();
 	}
 
 	/** Whether the content of an object is no part of the state of an entity. */
@@ -159,15 +125,11 @@ final class EntityCode {
 	}
 
 	private static Stream<Method> methodsOf(Class<?> type) {
-		return membersOf(type, type.isInterface() ? Class::getMethods : ReflectionUtils::getAllDeclaredMethods);
-	}
-
-	private static <M> Stream<M> membersOf(Class<?> type, Function<Class<?>, M[]> reader) {
 		try {
-			return Stream.of(reader.apply(type));
+			return Stream.of(type.getMethods());
 		}
-		catch (IllegalStateException | LinkageError optionalDependency) {
-			Loggers.ENTITIES.debug("The members of {} are unknown", type.getName(), optionalDependency);
+		catch (LinkageError optionalDependency) {
+			Loggers.ENTITIES.debug("The methods of {} are unknown", type.getName(), optionalDependency);
 			return Stream.empty();
 		}
 	}

@@ -59,8 +59,6 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 
 	private final List<String> operatorNames = new ArrayList<>();
 
-	private boolean hasHelper;
-
 	private volatile Snapshot beforeTurn = Snapshot.UNKNOWN;
 
 	private volatile long turnBeganNanos;
@@ -76,9 +74,12 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 		this.type = type;
 	}
 
-	static void observeManagers(BeanFactory beans) {
-		beans.getBeanProvider(TransactionManager.class).forEach(TransactionObserver::observe);
+	/** Returns whether there are any. */
+	static boolean observeManagers(BeanFactory beans) {
+		List<TransactionManager> managers = beans.getBeanProvider(TransactionManager.class).stream().toList();
+		managers.forEach(TransactionObserver::observe);
 		TransactionObserver.watchOtherThreads(EntityTransactions::onRollbackOfAnotherThread);
+		return !managers.isEmpty();
 	}
 
 	/** Reads the fields of an instance, whose managers may be no beans. */
@@ -92,7 +93,6 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 			.observe((value instanceof TransactionTemplate template) ? template.getTransactionManager() : value);
 		this.hasTemplate |= value instanceof TransactionOperations || value instanceof PlatformTransactionManager;
 		this.hasOperator |= value instanceof TransactionalOperator || value instanceof ReactiveTransactionManager;
-		this.hasHelper |= value != null && code().isHelper(value);
 		if (value instanceof TransactionalOperator) {
 			// an operator has no getter for its definition
 			ReflectionUtils.doWithFields(value.getClass(), (field) -> {
@@ -128,7 +128,7 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 	}
 
 	private boolean watchesCallbacks() {
-		return this.type.callbacksDiscard && (this.hasTemplate || this.hasOperator || this.hasHelper);
+		return this.type.callbacksDiscard && (this.hasTemplate || this.hasOperator || this.type.hasManagers);
 	}
 
 	private Snapshot snapshot() {
@@ -187,7 +187,7 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 
 	private boolean counts(TransactionExecution execution) {
 		boolean mayBeOwn = execution.getTransactionName().isEmpty() && this.hasTemplate;
-		if (!this.type.callbacksDiscard) {
+		if (!watchesCallbacks()) {
 			return mayBeOwn;
 		}
 		boolean writes = !execution.isReadOnly();
@@ -201,7 +201,7 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 
 	private boolean mayHaveChanged() {
 		Snapshot before = this.beforeTurn;
-		if (!before.isKnown() && (RUNNING.contains(this) || !watchesCallbacks())) {
+		if (!before.isKnown() && RUNNING.contains(this)) {
 			this.type.warnOfUnknownFields();
 		}
 		return !before.matches(snapshot());
