@@ -106,6 +106,8 @@ class EntityCacheKeyContractTests {
 				ClusterEntities entities = context.getBean(ClusterEntities.class);
 				String first = entities.get(Traveller.class, "ann").visa("lee-us");
 				assertThat(entities.get(Traveller.class, "ann-lee").visa("us")).isNotEqualTo(first);
+				Traveller unrelated = entities.get(Traveller.class, "bob");
+				assertThat(unrelated.visa("us")).isEqualTo(unrelated.visa("us"));
 			});
 	}
 

@@ -174,11 +174,18 @@ final class EntityCaching extends CacheInterceptor {
 		/** Whether no other id uses this key as it is. */
 		private boolean hasId(Object key, @Nullable Object result) {
 			String text = key.toString();
-			return text.equals(this.id) || (containsId(text, Character::isDigit)
-					&& (this.instance.readsId().computeIfAbsent(getOperation(), (first) -> readsId(key, result))
-							|| beginsWithId(key, text))
-					// the end of one id may look like the argument of another
-					&& !(getOperation() instanceof CacheableOperation && isShared(key)));
+			if (text.equals(this.id)) {
+				return true;
+			}
+			if (!containsId(text, Character::isDigit)) {
+				return false;
+			}
+			boolean first = beginsWithId(key, text);
+			if (!first && !this.instance.readsId().computeIfAbsent(getOperation(), (absent) -> readsId(key, result))) {
+				return false;
+			}
+			// the end of one id may look like the argument of another
+			return !(getOperation() instanceof CacheableOperation) || (first ? claim(key) : !isShared(key));
 		}
 
 		/** Several ids can occur in a key by chance, but only one as its first part. */
@@ -242,14 +249,20 @@ final class EntityCaching extends CacheInterceptor {
 
 		/** Whether two ids are known to produce the same keys. */
 		private boolean isShared(Object key) {
+			return !claim(key) || EntityCaching.this.shared.contains(getMethod());
+		}
+
+		/** Returns false if another id has recently produced this key. */
+		private boolean claim(Object key) {
 			Map<Object, String> ids = EntityCaching.this.idsByKey;
 			if (ids.size() >= MAX_KEYS) {
 				ids.clear();
 			}
 			if (!ids.computeIfAbsent(List.of(getCacheNames(), key), (first) -> this.id).equals(this.id)) {
 				EntityCaching.this.shared.add(getMethod());
+				return false;
 			}
-			return EntityCaching.this.shared.contains(getMethod());
+			return true;
 		}
 
 		private boolean isId(@Nullable Object value) {
