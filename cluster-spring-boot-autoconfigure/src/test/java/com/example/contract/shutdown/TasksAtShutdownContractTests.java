@@ -95,6 +95,8 @@ class TasksAtShutdownContractTests {
 	void aBusyTaskOfAPlainPoolCanStillLock(String destroy, String property) throws Exception {
 		ConfigurableApplicationContext member = start(Locking.class, Executors.newFixedThreadPool(1), destroy,
 				property);
+		// as a wrapper for tracing, which has no pool of its own
+		member.getBeanFactory().registerSingleton("wrapper", new ThreadPoolTaskExecutor());
 		Locking locking = member.getBean(Locking.class);
 		assertThat(locking.lock()).isTrue();
 		CompletableFuture<Void> late = Steps.reached(member, Steps.AFTER_EXECUTORS);

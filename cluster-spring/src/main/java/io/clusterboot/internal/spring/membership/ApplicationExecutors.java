@@ -183,8 +183,14 @@ public final class ApplicationExecutors {
 	}
 
 	private static Object poolOf(Object bean) {
-		return (bean instanceof ThreadPoolTaskExecutor pool) ? pool.getThreadPoolExecutor()
-				: (bean instanceof ThreadPoolTaskScheduler pool) ? pool.getScheduledExecutor() : bean;
+		try {
+			return (bean instanceof ThreadPoolTaskExecutor pool) ? pool.getThreadPoolExecutor()
+					: (bean instanceof ThreadPoolTaskScheduler pool) ? pool.getScheduledExecutor() : bean;
+		}
+		catch (IllegalStateException notInitialized) {
+			Loggers.MEMBERSHIP.trace("{} only wraps another executor", bean.getClass().getName(), notInitialized);
+			return bean;
+		}
 	}
 
 	/** Spring tracks the threads only if it waits for them, or cancels them. */

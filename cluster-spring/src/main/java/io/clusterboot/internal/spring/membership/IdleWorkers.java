@@ -52,7 +52,7 @@ final class IdleWorkers {
 	}
 
 	private static String nameOf(Thread thread) {
-		return thread.getName().replaceFirst("\\d+$", "");
+		return thread.getName().replaceFirst("\\d+(?=\\D*$)", "");
 	}
 
 	private static boolean isIn(StackTraceElement[] stack, String method) {
