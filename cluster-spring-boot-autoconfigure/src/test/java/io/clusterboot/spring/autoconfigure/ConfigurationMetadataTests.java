@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import io.clusterboot.spring.autoconfigure.bucket4j.ClusterBucket4jProperties;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheProperties;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
+import io.clusterboot.spring.autoconfigure.diagnostics.ClusterDiagnosticsAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntityProperties;
 import io.clusterboot.spring.autoconfigure.jdbc.ClusterJdbcProperties;
 import io.clusterboot.spring.autoconfigure.kubernetes.KubernetesProperties;
@@ -18,12 +19,17 @@ import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
 import io.clusterboot.spring.autoconfigure.report.ReplicaReportProperties;
 import io.clusterboot.spring.autoconfigure.websocket.ClusterWebSocketProperties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
 import org.springframework.beans.BeanUtils;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,6 +55,23 @@ class ConfigurationMetadataTests {
 		defaults.forEach((name, value) -> assertThat(this.metadata.get(name).path("defaultValue").asString()).as(name)
 			.isEqualTo(value));
 		assertThat(DurationStyle.detectAndParse(defaults.get("clusterboot.shutdown-timeout"))).hasSeconds(10);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void theCheckOfNamesKnowsEveryProperty(CapturedOutput output) {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(ClusterDiagnosticsAutoConfiguration.class))
+			.withPropertyValues(properties().stream()
+				.filter((name) -> !name.equals("clusterboot.enabled"))
+				.map((name) -> name + "=" + this.metadata.get(name).path("defaultValue").asString(""))
+				.toArray(String[]::new))
+			.withPropertyValues("clusterboot.colour=blue")
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output.getAll().lines()).filteredOn((line) -> line.contains("no such property"))
+			.singleElement()
+			.asString()
+			.contains("clusterboot.colour");
 	}
 
 	@Test

@@ -182,7 +182,7 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 		private record Events(boolean strictContent) {
 		}
 
-		private record Locks(boolean transactionAware, Duration deadlockTimeout) {
+		private record Locks(boolean transactionAware, boolean checkOpenLocks, Duration deadlockTimeout) {
 		}
 
 		private record Switch(boolean enabled) {
