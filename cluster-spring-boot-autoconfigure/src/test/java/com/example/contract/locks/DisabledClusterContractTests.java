@@ -44,17 +44,20 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.CronTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.function.ThrowingConsumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.mockito.Mockito.mock;
 
 /** With {@code clusterboot.enabled=false}, locks and jobs work within the application. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -154,6 +157,21 @@ class DisabledClusterContractTests {
 					&& due.isBefore(Instant.now().plusMillis(100)));
 		assertThat(jobs.found).as("a run from JobRun.find()").isFalse();
 		assertThatIllegalStateException().isThrownBy(jobs::once);
+	}
+
+	@Test
+	void aProcessorThatATestHasMockedStays() {
+		String name = TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME;
+		Object mocked = mock(ScheduledAnnotationBeanPostProcessor.class);
+		assertThat(this.members.start((context) -> {
+			context.register(Scheduling.class);
+			context.addBeanFactoryPostProcessor((beans) -> beans.registerSingleton(name, mocked));
+		}, DISABLED).getBean(name)).isSameAs(mocked);
+	}
+
+	@EnableScheduling
+	static class Scheduling {
+
 	}
 
 	private static void assertRefused(CompletableFuture<?> attempt, LockNotAcquiredException.Reason reason) {

@@ -19,6 +19,7 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 import org.springframework.scheduling.config.CronTask;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
@@ -47,7 +48,10 @@ public final class LocalSchedulingPostProcessor extends ScheduledAnnotationBeanP
 	}
 
 	public static void install(ConfigurableListableBeanFactory beans) {
-		SchedulingGuardInstaller.install(beans, LocalSchedulingPostProcessor.class);
+		// a test may have mocked the processor, so that no job runs
+		if (!beans.containsSingleton(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)) {
+			SchedulingGuardInstaller.install(beans, LocalSchedulingPostProcessor.class);
+		}
 	}
 
 	@Override
