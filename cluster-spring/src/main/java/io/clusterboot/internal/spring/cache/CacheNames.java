@@ -44,6 +44,16 @@ final class CacheNames {
 		return this.entries.stream().anyMatch((entry) -> matches(entry, name));
 	}
 
+	/** Warns of a name in an assumption that is not listed, such as {@code true}. */
+	void checkAssumed(String name) {
+		if (!isPattern(name) && !match(name)) {
+			this.notices.warnOnce("messaging.cache-assumption-unlisted", name,
+					"An assumption names no listed cache: '" + name
+							+ "'. The properties below clusterboot.cache.assume take names from "
+							+ ClusterCaches.PROPERTY + ".");
+		}
+	}
+
 	/**
 	 * Takes what the application declares.
 	 * @param derived whether a resolver may turn these names into any others

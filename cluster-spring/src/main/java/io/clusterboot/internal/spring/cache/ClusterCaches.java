@@ -114,6 +114,7 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 			Map<Assumption, List<String>> assumptions) {
 		this.assumptions = assumptions;
 		this.names = new CacheNames(names, this.notices);
+		assumptions.values().forEach((entries) -> entries.forEach(this.names::checkAssumed));
 		this.maxStaleness = maxStaleness;
 		this.maxAge = maxAge;
 		this.bound = new StalenessBound(maxStaleness, maxAge, this);
