@@ -169,12 +169,13 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	}
 
 	/** The properties below {@code clusterboot} that are not in the records for it. */
-	private record OtherProperties(boolean standby, ClusterMessagingProperties messaging, Switch discovery,
-			Switch integration, Switch dashboard, Switch hibernate, ContactPointProperties contactPoints,
-			KubernetesProperties kubernetes, ClusterJdbcProperties jdbc, List<String> preferredNetworks,
-			ClusterCacheProperties cache, ClusterBucket4jProperties bucket4j, ClusterWebSocketProperties websocket,
-			ClusterEntityProperties entities, ClusterWatchdogProperties watchdog, ClusterReadinessProperties readiness,
-			Locks locks, ReplicaReportProperties replicaReport, Transactions transactions, Events events) {
+	private record OtherProperties(boolean standby, boolean directWrites, ClusterMessagingProperties messaging,
+			Switch discovery, Switch integration, Switch dashboard, Switch hibernate,
+			ContactPointProperties contactPoints, KubernetesProperties kubernetes, ClusterJdbcProperties jdbc,
+			List<String> preferredNetworks, ClusterCacheProperties cache, ClusterBucket4jProperties bucket4j,
+			ClusterWebSocketProperties websocket, ClusterEntityProperties entities, ClusterWatchdogProperties watchdog,
+			ClusterReadinessProperties readiness, Locks locks, ReplicaReportProperties replicaReport,
+			Transactions transactions, Events events) {
 
 		private record Transactions(boolean reactorHook, boolean callbacksDiscardEntities) {
 		}
