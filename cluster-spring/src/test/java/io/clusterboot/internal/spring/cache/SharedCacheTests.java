@@ -584,6 +584,7 @@ class SharedCacheTests {
 		}
 
 		@Override
+		@SuppressWarnings("InconsistentHashCode") // it only notes the call
 		public int hashCode() {
 			this.read = true;
 			return this.code;
