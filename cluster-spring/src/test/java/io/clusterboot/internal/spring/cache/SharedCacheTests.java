@@ -562,6 +562,7 @@ class SharedCacheTests {
 	}
 
 	/** Its hash code stands for one that differs in each process. */
+	@SuppressWarnings("InconsistentHashCode") // it only notes the call
 	static final class Shelf {
 
 		final int number;
@@ -584,7 +585,6 @@ class SharedCacheTests {
 		}
 
 		@Override
-		@SuppressWarnings("InconsistentHashCode") // it only notes the call
 		public int hashCode() {
 			this.read = true;
 			return this.code;
