@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
@@ -84,7 +85,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	private volatile @Nullable DefaultTopic<CacheMessage> topic;
 
-	private volatile CompletableFuture<Void> ready = new CompletableFuture<>();
+	/** A stored future could complete after the one for which the start has waited. */
+	private volatile Supplier<CompletableFuture<Void>> ready = CompletableFuture::new;
 
 	private volatile boolean subscribed;
 
@@ -146,7 +148,10 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	void beforeUse() {
 		if (!this.subscribed && Thread.currentThread() == this.warmingUp && !this.waitedForWarmUp) {
 			this.waitedForWarmUp = true;
-			this.ready.handle((done, failure) -> null).completeOnTimeout(null, WARM_UP_WAIT_S, TimeUnit.SECONDS).join();
+			this.ready.get()
+				.handle((done, failure) -> null)
+				.completeOnTimeout(null, WARM_UP_WAIT_S, TimeUnit.SECONDS)
+				.join();
 			onceReady();
 		}
 	}
@@ -248,8 +253,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 		if (this.maxStaleness.compareTo(SHORTEST_RESTING_BOUND) < 0) {
 			topic.stayEager(ALWAYS);
 		}
-		this.ready = topic.subscribe(this).ready();
-		this.ready.thenRun(this::onceReady);
+		this.ready = topic.subscribe(this)::ready;
+		this.ready.get().thenRun(this::onceReady);
 		List<String> covered = namesOf((cache) -> cache.local().hasTargets());
 		if (!covered.isEmpty()) {
 			Loggers.MESSAGING.info(
@@ -270,7 +275,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	private void distrustOnce() {
 		SplitWatch split = this.split;
-		if (!this.subscribed && split != null && this.ready.isDone() && !this.ready.isCompletedExceptionally()) {
+		CompletableFuture<Void> ready = this.ready.get();
+		if (!this.subscribed && split != null && ready.isDone() && !ready.isCompletedExceptionally()) {
 			// This clearing is also that for the nodes that were outside until now
 			split.outsiderAge();
 			this.losses = split.losses();
