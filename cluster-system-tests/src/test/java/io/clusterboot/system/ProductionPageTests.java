@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import org.springframework.boot.convert.DurationStyle;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -51,8 +53,13 @@ class ProductionPageTests {
 
 	@Test
 	void onCloudFoundryAnInstanceLeavesBeforeItIsKilledAndItsPortIsOpen() throws IOException {
-		ClusterProperties cluster = bind(Platform.CLOUD_FOUNDRY).cluster();
-		assertThat(cluster.shutdownDelay().plus(cluster.shutdownTimeout())).isLessThan(Duration.ofSeconds(10));
+		BoundConfiguration configuration = bind(Platform.CLOUD_FOUNDRY);
+		ClusterProperties cluster = configuration.cluster();
+		for (String timeout : List.of("clusterboot.shutdown-work-timeout", "clusterboot.leave-timeout")) {
+			assertThat(configuration.values(timeout)).map(DurationStyle::detectAndParse)
+				.singleElement()
+				.matches((time) -> cluster.shutdownDelay().plus(time).compareTo(Duration.ofSeconds(10)) < 0);
+		}
 		assertThat(Platform.CLOUD_FOUNDRY.block("shell")).contains("--port " + cluster.port() + "\n");
 	}
 
