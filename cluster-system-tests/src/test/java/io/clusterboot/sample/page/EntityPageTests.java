@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route.FulfillOptions;
+import com.microsoft.playwright.assertions.LocatorAssertions.HasTextOptions;
 import io.clusterboot.Cluster;
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityIds;
@@ -152,7 +153,9 @@ class EntityPageTests {
 		NodeServices.of(host.getBean(Cluster.class))
 			.problems()
 			.add(() -> List.of(new Problem(Problem.Type.SLOW_WORK, "Work is slow: job '<b>x'")));
-		assertThat(page.locator("#verdict[data-state=failed]")).hasText("Something is wrong: slow work");
+		// An idle member looks for problems only every few seconds
+		assertThat(page.locator("#verdict[data-state=failed]")).hasText("Something is wrong: slow work",
+				new HasTextOptions().setTimeout(Patience.MILLIS));
 		assertThat(page.locator("#problems li")).hasText(address(host) + " Work is slow: job '<b>x'");
 		assertThat(new AxeBuilder(page).include("#verdict, #problems, #lookup").analyze().getViolations()).isEmpty();
 	}
