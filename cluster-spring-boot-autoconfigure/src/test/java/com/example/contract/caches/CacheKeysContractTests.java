@@ -2,6 +2,7 @@ package com.example.contract.caches;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import com.example.contract.Members;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.interceptor.KeyGenerator;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -54,6 +56,33 @@ class CacheKeysContractTests {
 		assertThat(writer.getBean(Orders.class).find("unchanged", 2)).isOne();
 	}
 
+	@Test
+	void evictionsReachKeysWhoseTypeHasChangedInTheCodeThatBuildsThem() {
+		ApplicationContext writer = start(generating((id) -> id));
+		ApplicationContext reader = start(generating(String::valueOf));
+		ApplicationContext assuming = start(generating(String::valueOf), "clusterboot.cache.assume.same-keys=*");
+		for (ApplicationContext member : List.of(writer, reader, assuming)) {
+			cache(member, "users").get("ann@example.com", () -> 1);
+			cache(member, "users").get((member == writer) ? 7L : "7", () -> 1);
+			member.getBean(Generated.class).stock(7, 1);
+		}
+
+		cache(writer, "users").evict(7L);
+		cache(writer, "stock").evict(7L);
+		awaitBound(writer, assuming);
+
+		Members.await(() -> cache(reader, "users").get("7", () -> 2) == 2);
+		Members.await(() -> reader.getBean(Generated.class).stock(7, 2) == 2);
+		assertThat(cache(assuming, "users").get("7", () -> 2)).isOne();
+		assertThat(assuming.getBean(Generated.class).stock(7, 2)).isOne();
+	}
+
+	private static Consumer<AnnotationConfigApplicationContext> generating(UnaryOperator<Object> keyOfId) {
+		KeyGenerator generator = (target, method, arguments) -> keyOfId.apply(arguments[0]);
+		return Caches.with(Generated.class)
+			.andThen((context) -> context.registerBean("byId", KeyGenerator.class, () -> generator));
+	}
+
 	private ApplicationContext start(Consumer<AnnotationConfigApplicationContext> beans, String... more) {
 		return this.members.start(beans,
 				Stream
@@ -85,6 +114,15 @@ class CacheKeysContractTests {
 
 		@Cacheable(cacheNames = "titles", key = "'en/' + #item")
 		public int title(String item, int inDatabase) {
+			return inDatabase;
+		}
+
+	}
+
+	static class Generated {
+
+		@Cacheable(cacheNames = "stock", keyGenerator = "byId")
+		public int stock(long id, int inDatabase) {
 			return inDatabase;
 		}
 

@@ -115,7 +115,8 @@ record CacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCaches c
 		boolean generated = expression.isEmpty() && this.beans.getBeanProvider(CacheAspectSupport.class)
 			.stream()
 			.anyMatch((aspect) -> aspect.getKeyGenerator().getClass() != SimpleKeyGenerator.class);
-		return KeyUse.Loader.of(method.method(), generated ? "default generator" : expression);
+		return KeyUse.Loader.of(method.method(), generated ? "default generator" : expression,
+				generated || !method.operation().getKeyGenerator().isEmpty());
 	}
 
 	private Stream<CacheResolver> resolvers() {
