@@ -103,9 +103,8 @@ public final class OwnershipServices implements AutoCloseable {
 	}
 
 	/**
-	 * Creates the entities of this node, which hand their shards over in the stages
-	 * {@link ShutdownStage#SAVING} and {@link ShutdownStage#ENTITIES}. Close them before
-	 * these services.
+	 * Creates the entities of this node, which hand their shards over in the stage
+	 * {@link ShutdownStage#ENTITIES}. Close them before these services.
 	 */
 	public EntityRuntime createEntities(EntitySettings settings, Executor executor,
 			@Nullable MessageObserver observer) {
@@ -114,12 +113,17 @@ public final class OwnershipServices implements AutoCloseable {
 		Duration timeout = this.shutdown.timeout();
 		// the other half remains for the last calls and the passivation
 		this.shutdown.node()
-			.onShutdown(ShutdownStage.SAVING, () -> entities.retire(timeout.dividedBy(2)),
-					(failure) -> entities.onRetiringLate(timeout));
-		this.shutdown.node()
 			.onShutdown(ShutdownStage.ENTITIES, () -> entities.drain(timeout.dividedBy(2)),
 					(failure) -> entities.abort(timeout));
 		return entities;
+	}
+
+	/** Lets entities begin their hand-over in the stage {@link ShutdownStage#SAVING}. */
+	public void saveEarly(EntityRuntime entities) {
+		Duration timeout = this.shutdown.timeout();
+		this.shutdown.node()
+			.onShutdown(ShutdownStage.SAVING, () -> entities.retire(timeout.dividedBy(2)),
+					(failure) -> entities.onRetiringLate(timeout));
 	}
 
 	@Override

@@ -196,6 +196,7 @@ final class EntityNodes implements AutoCloseable {
 					(event) -> {
 					});
 			this.entities = this.ownership.createEntities(EntityNodes.this.settings, this.executor, null);
+			this.ownership.saveEarly(this.entities);
 			this.cluster.bind();
 			this.cluster.join();
 		}

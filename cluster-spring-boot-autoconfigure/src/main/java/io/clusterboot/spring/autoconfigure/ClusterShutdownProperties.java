@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * {@link ConfigurationProperties Properties} for the times of a shutdown.
+ * {@link ConfigurationProperties Properties} for a shutdown.
  *
  * @param leaveTimeout Maximum time for each step of the node itself at a shutdown, such
  * as saving its entities or leaving the cluster. By default 10s. Use '0' to stop at once,
@@ -23,10 +23,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param shutdownTaskWait Time for which a stopping node waits for the tasks of a thread
  * pool for which Spring does not wait. By default 5s, which the node skips for some idle
  * workers and pools with 'shutdownNow'. If you set it, it applies to all of them.
+ * @param saveEntitiesEarly Whether a stopping member passivates its entities before it
+ * waits for running tasks. Otherwise they keep their fields until the tasks have ended,
+ * and are not saved if the process is killed meanwhile.
  */
 @ConfigurationProperties("clusterboot")
 public record ClusterShutdownProperties(@Nullable Duration leaveTimeout, @Nullable Duration shutdownWorkTimeout,
-		@DefaultValue("5s") Duration shutdownLockWait, @Nullable Duration shutdownTaskWait) {
+		@DefaultValue("5s") Duration shutdownLockWait, @Nullable Duration shutdownTaskWait,
+		@DefaultValue("true") boolean saveEntitiesEarly) {
 
 	void check() {
 		check("leave-timeout", this.leaveTimeout, 1);

@@ -3,9 +3,11 @@ package com.example.contract.shutdown;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -63,6 +65,27 @@ class EntitiesAtShutdownContractTests {
 		member.close();
 		assertThat(early).isCompletedWithValue(20);
 		assertThat(task).succeedsWithin(Patience.LIMIT).isEqualTo(Set.of(2));
+		assertThat(this.store.total()).isEqualTo(40);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void withoutTheEarlySaveATaskFindsTheirFieldsAndTheyAreSavedOnce(boolean enabled) {
+		ConfigurableApplicationContext member = start(Meter.class, "clusterboot.enabled=" + enabled,
+				"clusterboot.save-entities-early=false");
+		Queue<Runnable> writtenLater = new ConcurrentLinkedQueue<>();
+		this.store.writer = writtenLater::add;
+		ClusterEntities entities = member.getBean(ClusterEntities.class);
+		callAll(entities);
+		CompletableFuture<Void> late = Steps.reached(member, Steps.BEFORE_EXECUTORS);
+		Future<?> task = Steps.begin(Steps.tasksOf(member), () -> {
+			late.get();
+			return callAll(entities);
+		});
+		member.close();
+		assertThat(task).succeedsWithin(Patience.LIMIT).isEqualTo(Set.of(2));
+		assertThat(writtenLater).hasSameSizeAs(IDS);
+		writtenLater.forEach(Runnable::run);
 		assertThat(this.store.total()).isEqualTo(40);
 	}
 

@@ -24,6 +24,7 @@ import io.clusterboot.messaging.MessageObserver;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ClusterShutdownProperties;
 import io.clusterboot.spring.autoconfigure.ClusterWatchdogConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
@@ -93,11 +94,17 @@ public final class ClusterEntitiesAutoConfiguration {
 	@Bean
 	@ConditionalOnBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
 	EntityNode clusterEntityNode(OwnershipServices services, MessageThreads threads, ClusterSettings cluster,
-			ClusterEntityProperties properties, ObjectProvider<MessageObserver> observers) {
+			ClusterEntityProperties properties, ClusterShutdownProperties shutdown,
+			ObjectProvider<MessageObserver> observers) {
 		EntitySettings settings = properties.settings();
 		MessageObserver observer = observers.getIfAvailable();
-		return new EntityNode(Set.copyOf(cluster.roles())::contains, properties.context(),
-				(started) -> services.createEntities(settings, threads.executor(), observer));
+		return new EntityNode(Set.copyOf(cluster.roles())::contains, properties.context(), (started) -> {
+			EntityRuntime entities = services.createEntities(settings, threads.executor(), observer);
+			if (shutdown.saveEntitiesEarly()) {
+				services.saveEarly(entities);
+			}
+			return entities;
+		});
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -118,17 +125,20 @@ public final class ClusterEntitiesAutoConfiguration {
 
 		@Bean
 		LocalEntityLifecycle clusterLocalEntityLifecycle(EntityNode node, ConfigurableApplicationContext context) {
-			return lifecycle(ShutdownStage.ENTITIES, node, context);
+			return lifecycle(ShutdownStage.ENTITIES, true, node, context);
 		}
 
 		@Bean
 		LocalEntityLifecycle clusterLocalSavingLifecycle(EntityNode node, ConfigurableApplicationContext context) {
-			return lifecycle(ShutdownStage.SAVING, node, context);
+			boolean early = Binder.get(context.getEnvironment())
+				.bind("clusterboot.save-entities-early", Boolean.class)
+				.orElse(true);
+			return lifecycle(ShutdownStage.SAVING, early, node, context);
 		}
 
-		private static LocalEntityLifecycle lifecycle(ShutdownStage stage, EntityNode node,
+		private static LocalEntityLifecycle lifecycle(ShutdownStage stage, boolean enabled, EntityNode node,
 				ConfigurableApplicationContext context) {
-			return new LocalEntityLifecycle(stage, node, context,
+			return new LocalEntityLifecycle(stage, enabled, node, context,
 					() -> Stream.of("clusterboot.leave-timeout", "clusterboot.shutdown-timeout")
 						.map((name) -> Binder.get(context.getEnvironment()).bind(name, Duration.class))
 						.filter(BindResult::isBound)

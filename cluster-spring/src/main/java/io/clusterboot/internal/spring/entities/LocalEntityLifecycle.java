@@ -25,6 +25,8 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 
 	private final ShutdownStage stage;
 
+	private final boolean enabled;
+
 	private final EntityNode node;
 
 	private final ConfigurableApplicationContext context;
@@ -33,10 +35,14 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 
 	private volatile boolean running;
 
-	/** Creates the lifecycle of the stage SAVING or ENTITIES. */
-	public LocalEntityLifecycle(ShutdownStage stage, EntityNode node, ConfigurableApplicationContext context,
-			Supplier<Duration> timeout) {
+	/**
+	 * Creates the lifecycle of the stage SAVING or ENTITIES.
+	 * @param enabled whether it passivates the entities when it stops
+	 */
+	public LocalEntityLifecycle(ShutdownStage stage, boolean enabled, EntityNode node,
+			ConfigurableApplicationContext context, Supplier<Duration> timeout) {
 		this.stage = stage;
+		this.enabled = enabled;
 		this.node = node;
 		this.context = context;
 		this.timeout = timeout;
@@ -83,7 +89,7 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 	@SuppressWarnings("FutureReturnValueIgnored") // the callback gets each outcome
 	public void stop(Runnable callback) {
 		this.running = !this.context.isClosed();
-		if (this.running || !this.node.hosts()) {
+		if (this.running || !this.node.hosts() || !this.enabled) {
 			callback.run();
 			return;
 		}
