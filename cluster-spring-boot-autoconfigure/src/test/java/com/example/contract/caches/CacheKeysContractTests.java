@@ -10,11 +10,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.KeyGenerator;
+import org.springframework.cache.interceptor.NamedCacheResolver;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
 
 import static com.example.contract.caches.Caches.awaitBound;
 import static com.example.contract.caches.Caches.cache;
@@ -75,6 +79,23 @@ class CacheKeysContractTests {
 		Members.await(() -> reader.getBean(Generated.class).stock(7, 2) == 2);
 		assertThat(cache(assuming, "users").get("7", () -> 2)).isOne();
 		assertThat(assuming.getBean(Generated.class).stock(7, 2)).isOne();
+
+		cache(writer, "users").evict("bob@example.com");
+		awaitBound(writer, reader);
+		assertThat(cache(reader, "users").get("7", () -> 3)).isEqualTo(2);
+	}
+
+	@Test
+	void aCacheThatAResolverNamesKeepsItsEntriesAtAKeyOfAnotherMethod() {
+		ApplicationContext writer = start(Caches.with(Tenant.class));
+		ApplicationContext reader = start(Caches.with(Tenant.class));
+		reader.getBean(Tenant.class).find(7, 1);
+
+		cache(writer, "acme:users").evict(8L);
+		cache(writer, "acme:users").evict("bob@example.com");
+		awaitBound(writer, reader);
+
+		assertThat(reader.getBean(Tenant.class).find(7, 2)).isOne();
 	}
 
 	private static Consumer<AnnotationConfigApplicationContext> generating(UnaryOperator<Object> keyOfId) {
@@ -123,6 +144,20 @@ class CacheKeysContractTests {
 
 		@Cacheable(cacheNames = "stock", keyGenerator = "byId")
 		public int stock(long id, int inDatabase) {
+			return inDatabase;
+		}
+
+	}
+
+	static class Tenant {
+
+		@Bean
+		static CacheResolver ofTenant(CacheManager caches) {
+			return new NamedCacheResolver(caches, "acme:users");
+		}
+
+		@Cacheable(cacheResolver = "ofTenant", key = "#id")
+		public int find(long id, int inDatabase) {
 			return inDatabase;
 		}
 

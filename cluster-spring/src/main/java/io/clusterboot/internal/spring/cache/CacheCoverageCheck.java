@@ -102,6 +102,9 @@ record CacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCaches c
 				cache.keys()
 					.declare(KeyUse.of(application, List.of(environment.getActiveProfiles()),
 							loads.stream().map(this::loaderOf).toList()));
+				if (loads.stream().anyMatch(this::hasGenerator)) {
+					cache.keys().declareGenerator();
+				}
 			}
 		}
 	}
@@ -111,12 +114,18 @@ record CacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCaches c
 	}
 
 	private KeyUse.Loader loaderOf(CachingMethod method) {
-		String expression = expressionOf(method);
-		boolean generated = expression.isEmpty() && this.beans.getBeanProvider(CacheAspectSupport.class)
+		return KeyUse.Loader.of(method.method(),
+				hasOwnDefaultGenerator(method) ? "default generator" : expressionOf(method));
+	}
+
+	private boolean hasGenerator(CachingMethod method) {
+		return !method.operation().getKeyGenerator().isEmpty() || hasOwnDefaultGenerator(method);
+	}
+
+	private boolean hasOwnDefaultGenerator(CachingMethod method) {
+		return expressionOf(method).isEmpty() && this.beans.getBeanProvider(CacheAspectSupport.class)
 			.stream()
 			.anyMatch((aspect) -> aspect.getKeyGenerator().getClass() != SimpleKeyGenerator.class);
-		return KeyUse.Loader.of(method.method(), generated ? "default generator" : expression,
-				generated || !method.operation().getKeyGenerator().isEmpty());
 	}
 
 	private Stream<CacheResolver> resolvers() {

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drops the entries of one cache that an eviction may have missed, because its member
  * builds keys in another way. A writer sends its {@link KeyUse} before its evictions.
- * Without that, as from a released member, and while replicas differ in their version,
- * each unfamiliar key clears the cache. Either happens once in a bound.
+ * Without that, as from a released member, for keys that code builds, and while replicas
+ * differ in their version, each unfamiliar key clears the cache. Either happens once in a
+ * bound.
  */
 final class ForeignKeys {
 
@@ -80,6 +81,10 @@ final class ForeignKeys {
 			reviewOnce(this.clearingWaits, this::clear);
 		}
 		if (!this.writers.isEmpty()) {
+			if (this.keys.areBuiltInCode() && this.keys.hasAny() && !this.keys.isFamiliar(key)) {
+				this.keys.reportDifference();
+				reviewOnce(this.clearingWaits, this::clear);
+			}
 			reviewOnce(this.checkWaits, this::dropMissed);
 		}
 	}

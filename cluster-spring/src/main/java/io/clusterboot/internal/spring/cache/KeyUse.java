@@ -45,12 +45,12 @@ record KeyUse(String application, String profiles, Set<Loader> loaders, Set<Stri
 	/** Returns the shapes of this member whose entries a writer may fail to evict. */
 	Set<String> missedBy(KeyUse writer) {
 		boolean unfamiliar = !this.used.containsAll(writer.evicted);
-		if (hasMethodChangedIn(writer) || (unfamiliar && (buildsKeysInCode() || hasMethodReplacedIn(writer)))) {
+		if (hasMethodChangedIn(writer) || (unfamiliar && hasMethodReplacedIn(writer))) {
 			return this.used;
 		}
 		Set<String> missed = new HashSet<>();
 		// A writer that has all these methods knows their keys, whichever it has used
-		if (hasAllKeysIn(writer)) {
+		if (!this.loaders.isEmpty() && hasAllKeysIn(writer)) {
 			return missed;
 		}
 		if (unfamiliar) {
@@ -62,11 +62,6 @@ record KeyUse(String application, String profiles, Set<Loader> loaders, Set<Stri
 			missed.add(text);
 		}
 		return missed;
-	}
-
-	/** No declaration shows whether another member has the same code. */
-	private boolean buildsKeysInCode() {
-		return this.loaders.isEmpty() || this.loaders.stream().anyMatch(Loader::generated);
 	}
 
 	/** A shape that both members use may then belong to different methods. */
@@ -125,17 +120,16 @@ record KeyUse(String application, String profiles, Set<Loader> loaders, Set<Stri
 	 * @param method its class and name
 	 * @param expression its key expression and generator
 	 * @param types its parameters with their fields, from which the key is built
-	 * @param generated whether a generator of the application builds the key
 	 */
-	record Loader(String method, String expression, String types, boolean generated) {
+	record Loader(String method, String expression, String types) {
 
-		static Loader of(Method method, String expression, boolean generated) {
+		static Loader of(Method method, String expression) {
 			List<String> types = new ArrayList<>();
 			for (Class<?> type : method.getParameterTypes()) {
 				types.add(ClassUtils.resolvePrimitiveIfNecessary(type).getName() + fieldsOf(type));
 			}
 			return new Loader(Keys.hash(method.getDeclaringClass().getName() + "." + method.getName()),
-					Keys.hash(expression), Keys.hash(types), generated);
+					Keys.hash(expression), Keys.hash(types));
 		}
 
 		private static List<String> fieldsOf(Class<?> type) {
@@ -150,12 +144,12 @@ record KeyUse(String application, String profiles, Set<Loader> loaders, Set<Stri
 		}
 
 		String encode() {
-			return String.join("/", this.method, this.expression, this.types, String.valueOf(this.generated));
+			return String.join("/", this.method, this.expression, this.types);
 		}
 
 		static Loader decode(String text) {
 			String[] parts = text.split("/", -1);
-			return new Loader(parts[0], parts[1], parts[2], Boolean.parseBoolean(parts[3]));
+			return new Loader(parts[0], parts[1], parts[2]);
 		}
 
 	}

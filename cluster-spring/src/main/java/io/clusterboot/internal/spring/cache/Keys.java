@@ -33,6 +33,10 @@ final class Keys {
 
 	private volatile String formats = "";
 
+	private volatile boolean generated;
+
+	private volatile boolean usedDirectly;
+
 	Keys(String cache, KeyCodec codec, Notices notices) {
 		this.notices = notices;
 		this.cache = cache;
@@ -46,6 +50,15 @@ final class Keys {
 
 	void declare(KeyUse declared) {
 		this.declared = declared;
+	}
+
+	void declareGenerator() {
+		this.generated = true;
+	}
+
+	/** If so, no declaration shows whether another member builds them alike. */
+	boolean areBuiltInCode() {
+		return this.generated || (this.usedDirectly && this.formats.isEmpty());
 	}
 
 	KeyUse use() {
@@ -86,6 +99,9 @@ final class Keys {
 	}
 
 	void learn(Object key) {
+		if (!this.usedDirectly && CacheCall.current() == null) {
+			this.usedDirectly = true;
+		}
 		if (this.shapes.size() < MAX_SHAPES) {
 			this.shapes.add(shapeOf(key));
 		}

@@ -282,11 +282,10 @@ class SharedCacheTests {
 
 	@Test
 	void changedParameterIsNoticedAlthoughBothMembersUseBothTypes() {
-		Loader byEmail = new Loader("byEmail", "", "String", false);
-		this.one.shared.keys()
-			.declare(KeyUse.of("shop", List.of(), List.of(byEmail, new Loader("byId", "", "Long", false))));
+		Loader byEmail = new Loader("byEmail", "", "String");
+		this.one.shared.keys().declare(KeyUse.of("shop", List.of(), List.of(byEmail, new Loader("byId", "", "Long"))));
 		this.two.shared.keys()
-			.declare(KeyUse.of("shop", List.of(), List.of(byEmail, new Loader("byId", "", "String", false))));
+			.declare(KeyUse.of("shop", List.of(), List.of(byEmail, new Loader("byId", "", "String"))));
 		this.one.load("ann@example.com", "unchanged");
 		this.one.load(8L, "old");
 		this.two.load("7", "old");
@@ -465,10 +464,6 @@ class SharedCacheTests {
 	void otherKeysOfTheSameVersionClearNothing() {
 		this.two.shared.keys().declare("shop", List.of("#id"));
 		this.one.shared.keys().declare("shop", List.of("#id", "#line.id"));
-		Loader byId = new Loader("byId", "#id", "String", false);
-		Loader byLine = new Loader("byLine", "#line.id", "Line", false);
-		this.two.shared.keys().declare(KeyUse.of("shop", List.of(), List.of(byId)));
-		this.one.shared.keys().declare(KeyUse.of("shop", List.of(), List.of(byId, byLine)));
 		this.two.load("nail", "unchanged");
 		List.of("screw", 7L, SimpleKey.EMPTY, new Price("A", List.of())).forEach(this.one.cache()::evict);
 		pass(BOUND);
