@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drops the entries of one cache that an eviction may have missed, because its member
- * builds keys in another way. A writer sends its {@link KeyUse} before its evictions.
- * Without that, as from a released member, for keys that code builds, and while replicas
- * differ in their version, each unfamiliar key clears the cache. Either happens once in a
+ * builds keys in another way. A writer sends its {@link KeyUse} before its evictions. An
+ * unfamiliar key clears the whole cache if the writer is too old to send that, if code
+ * builds the keys, or if replicas differ in their version. Either happens once in a
  * bound.
  */
 final class ForeignKeys {
