@@ -7,7 +7,7 @@
 		<groupId>io.clusterboot</groupId>
 		<artifactId>cluster-bom</artifactId>
 		<version>0.1.0-SNAPSHOT</version>
-		<relativePath>cluster-bom/pom.xml</relativePath>
+		<relativePath>modules/cluster-bom/pom.xml</relativePath>
 	</parent>
 	<artifactId>cluster-parent</artifactId>
 	<version>0.1.0-SNAPSHOT</version>
@@ -16,21 +16,21 @@
 	<description>Turns a Spring Boot application into a member of a decentralised, fault-tolerant cluster</description>
 
 	<modules>
-		<module>cluster-bom</module>
-		<module>cluster-core</module>
-		<module>cluster-messaging</module>
-		<module>cluster-ownership</module>
-		<module>cluster-simulator</module>
-		<module>cluster-spring</module>
-		<module>cluster-stores</module>
+		<module>modules/cluster-bom</module>
+		<module>modules/cluster-core</module>
+		<module>modules/cluster-messaging</module>
+		<module>modules/cluster-ownership</module>
+		<module>testing/cluster-simulator</module>
+		<module>modules/cluster-spring</module>
+		<module>modules/cluster-stores</module>
 		<module>cluster-spring-boot-autoconfigure</module>
 		<module>cluster-spring-boot-starter</module>
-		<module>cluster-spring-boot-test</module>
-		<module>cluster-spring-boot-starter-test</module>
-		<module>clusterctl</module>
-		<module>lighthouse</module>
+		<module>modules/cluster-spring-boot-test</module>
+		<module>modules/cluster-spring-boot-starter-test</module>
+		<module>tools/clusterctl</module>
+		<module>tools/lighthouse</module>
 		<module>sample-app</module>
-		<module>cluster-system-tests</module>
+		<module>testing/cluster-system-tests</module>
 	</modules>
 
 	<properties>
@@ -336,10 +336,10 @@
 				</property>
 			</activation>
 			<modules>
-				<module>cluster-benchmarks/application-start</module>
-				<module>cluster-benchmarks/fleet-application</module>
-				<module>cluster-benchmarks/scalecube</module>
-				<module>cluster-benchmarks</module>
+				<module>testing/cluster-benchmarks/application-start</module>
+				<module>testing/cluster-benchmarks/fleet-application</module>
+				<module>testing/cluster-benchmarks/scalecube</module>
+				<module>testing/cluster-benchmarks</module>
 			</modules>
 			<properties>
 				<packing.skip>false</packing.skip>
@@ -349,12 +349,12 @@
 			<!-- The tests that a plain build leaves out, except for the long ones. -->
 			<id>slow</id>
 			<modules>
-				<module>cluster-system-tests/gateway-tests</module>
-				<module>cluster-system-tests/kotlin-application</module>
-				<module>cluster-benchmarks/application-start</module>
-				<module>cluster-benchmarks/fleet-application</module>
-				<module>cluster-benchmarks/scalecube</module>
-				<module>cluster-benchmarks</module>
+				<module>testing/cluster-system-tests/gateway-tests</module>
+				<module>testing/cluster-system-tests/kotlin-application</module>
+				<module>testing/cluster-benchmarks/application-start</module>
+				<module>testing/cluster-benchmarks/fleet-application</module>
+				<module>testing/cluster-benchmarks/scalecube</module>
+				<module>testing/cluster-benchmarks</module>
 			</modules>
 			<properties>
 				<groups>slow</groups>
@@ -373,10 +373,10 @@
 				</property>
 			</activation>
 			<modules>
-				<module>cluster-benchmarks/application-start</module>
-				<module>cluster-benchmarks/fleet-application</module>
-				<module>cluster-benchmarks/scalecube</module>
-				<module>cluster-benchmarks</module>
+				<module>testing/cluster-benchmarks/application-start</module>
+				<module>testing/cluster-benchmarks/fleet-application</module>
+				<module>testing/cluster-benchmarks/scalecube</module>
+				<module>testing/cluster-benchmarks</module>
 			</modules>
 			<properties>
 				<packing.skip>false</packing.skip>
@@ -417,7 +417,7 @@
 			<!-- The formatter and Error Prone check all sources, and NullAway the main ones. Error Prone's warnings count in new sources only. Error Prone and NullAway read the compiler's internals, which .mvn/jvm.config opens to them. -->
 			<id>lint</id>
 			<modules>
-				<module>cluster-system-tests/gateway-tests</module>
+				<module>testing/cluster-system-tests/gateway-tests</module>
 			</modules>
 			<properties>
 				<!-- Error Prone stops at the first class with a warning. With false, it lists all of them. -->

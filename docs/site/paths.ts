@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 
-// All commands run in the directory site.
-export const repository = resolve('..');
+// All commands run in the directory docs/site.
+export const repository = resolve('../..');
 export const dist = resolve('target/dist');
 
 /** The path of the site on its host. The default is not the root, so that each check covers a base path. */

@@ -6,6 +6,7 @@
 		<groupId>io.clusterboot</groupId>
 		<artifactId>cluster-parent</artifactId>
 		<version>0.1.0-SNAPSHOT</version>
+		<relativePath>../../pom.xml</relativePath>
 	</parent>
 	<artifactId>cluster-system-tests</artifactId>
 	<name>System Tests</name>
@@ -143,9 +144,6 @@
 						<exclude>**/Released*IT.java</exclude>
 						<exclude>**/ReleaseTestsIT.java</exclude>
 					</excludes>
-					<systemPropertyVariables>
-						<cluster.jars>${maven.multiModuleProjectDirectory}</cluster.jars>
-					</systemPropertyVariables>
 				</configuration>
 			</plugin>
 		</plugins>

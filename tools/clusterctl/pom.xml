@@ -6,6 +6,7 @@
 		<groupId>io.clusterboot</groupId>
 		<artifactId>cluster-parent</artifactId>
 		<version>0.1.0-SNAPSHOT</version>
+		<relativePath>../../pom.xml</relativePath>
 	</parent>
 	<artifactId>clusterctl</artifactId>
 	<name>clusterctl</name>

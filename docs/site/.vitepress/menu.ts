@@ -19,7 +19,7 @@ const sections = readFileSync(repository + CONTENTS, 'utf8').split(/^## /m).slic
 
 const listed = [CONTENTS, ...sections.flatMap((section) => section.items.map((item) => item.link))];
 const unlisted = readdirSync(`${repository}/docs`, { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.md') && !listed.includes(`/docs/${file}`));
+  .filter((file) => file.endsWith('.md') && !file.startsWith('site/') && !listed.includes(`/docs/${file}`));
 if (unlisted.length > 0) {
   throw new Error(`Add these pages to docs/README.md, each as "- [Title](path.md)": ${unlisted.join(', ')}`);
 }

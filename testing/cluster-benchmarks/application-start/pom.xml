@@ -6,7 +6,7 @@
 		<groupId>io.clusterboot</groupId>
 		<artifactId>cluster-parent</artifactId>
 		<version>0.1.0-SNAPSHOT</version>
-		<relativePath>../../pom.xml</relativePath>
+		<relativePath>../../../pom.xml</relativePath>
 	</parent>
 	<artifactId>application-start</artifactId>
 	<name>Application Start</name>

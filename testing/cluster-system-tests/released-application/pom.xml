@@ -7,7 +7,7 @@
 		<groupId>io.clusterboot</groupId>
 		<artifactId>cluster-parent</artifactId>
 		<version>0.1.0-SNAPSHOT</version>
-		<relativePath>../..</relativePath>
+		<relativePath>../../..</relativePath>
 	</parent>
 	<artifactId>released-application</artifactId>
 	<name>Released Application</name>

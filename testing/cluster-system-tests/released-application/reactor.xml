@@ -11,6 +11,6 @@
 	<modules>
 		<!-- First, because the system tests start it. -->
 		<module>pom.xml</module>
-		<module>../..</module>
+		<module>../../..</module>
 	</modules>
 </project>

@@ -1,5 +1,5 @@
 # For "promtool test rules". A value of a series lasts one minute.
-rule_files: [ ../../../../deploy/monitoring/alerts.yaml ]
+rule_files: [ ../../../../../deploy/monitoring/alerts.yaml ]
 evaluation_interval: 30s
 tests:
   - name: a job has one alert, which outlasts a crash of its owner

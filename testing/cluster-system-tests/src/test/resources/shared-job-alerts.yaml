@@ -1,5 +1,5 @@
 # For "promtool test rules". A value of a series lasts for the interval of its test.
-rule_files: [ ../../../../deploy/monitoring/alerts.yaml ]
+rule_files: [ ../../../../../deploy/monitoring/alerts.yaml ]
 evaluation_interval: 30s
 tests:
   - name: two of three clusters in one job and namespace have problems, and each has its own alerts

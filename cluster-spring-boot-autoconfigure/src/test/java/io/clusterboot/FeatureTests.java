@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.clusterboot.spring.MainClasses;
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -105,7 +106,8 @@ class FeatureTests {
 	void eachFeatureHasTestsInAPackageOfItsName() throws IOException {
 		Set<String> tested = new TreeSet<>();
 		for (String module : List.of("messaging", "ownership", "spring", "stores", "spring-boot-autoconfigure")) {
-			try (Stream<Path> files = Files.walk(Path.of("../cluster-" + module, "src/test/java/io/clusterboot"))) {
+			try (Stream<Path> files = Files
+				.walk(Project.module("cluster-" + module).resolve("src/test/java/io/clusterboot"))) {
 				files.filter((file) -> file.toString().endsWith("Tests.java"))
 					.forEach((file) -> file.getParent().forEach((folder) -> tested.add(folder.toString())));
 			}

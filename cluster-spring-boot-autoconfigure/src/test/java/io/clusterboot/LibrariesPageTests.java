@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.spring.compatibility.SpringInternal;
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,7 +67,7 @@ class LibrariesPageTests {
 	private static List<Path> sources(String directory) throws IOException {
 		List<Path> sources = new ArrayList<>();
 		for (String module : MODULES) {
-			try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve(directory))) {
+			try (Stream<Path> files = Files.walk(Project.module(module).resolve(directory))) {
 				files.filter((file) -> file.toString().endsWith(".java")).forEach(sources::add);
 			}
 		}

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.asm.ClassReader;
@@ -51,7 +52,7 @@ class SpringClassNameTests {
 	private static Set<String> namesInSources() throws IOException {
 		Set<String> names = new TreeSet<>();
 		for (String module : MODULES) {
-			try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+			try (Stream<Path> files = Files.walk(Project.module(module).resolve("src/main/java"))) {
 				for (Path source : files.filter(Files::isRegularFile).toList()) {
 					if (!source.endsWith("SpringInternal.java")) {
 						NAME.matcher(Files.readString(source)).results().forEach((name) -> names.add(name.group(1)));

@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -99,7 +100,7 @@ class TroubleshootingPageTests {
 	private static List<String> sources() throws IOException {
 		List<String> sources = new ArrayList<>();
 		for (String module : MODULES) {
-			try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
+			try (Stream<Path> files = Files.walk(Project.module(module).resolve("src/main/java"))) {
 				for (Path file : files.filter((path) -> path.toString().endsWith(".java")).toList()) {
 					sources.add(Files.readString(file));
 				}

@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class DocumentationTests {
 
-	private static final Path ROOT = Path.of("..");
+	private static final Path ROOT = Path.of("../..");
 
 	private static final ClassLoader LOADER = DocumentationTests.class.getClassLoader();
 
@@ -43,7 +44,7 @@ class DocumentationTests {
 	static final Pattern NOT_PROSE = Pattern.compile("(?s)```.*?```|`[^`\\n]*`|]\\([^)\\s]*\\)");
 
 	private static List<Path> pages() throws IOException {
-		try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
+		try (Stream<Path> files = Project.pages().stream()) {
 			return Stream.concat(files, Stream.of(ROOT.resolve("README.md"), ROOT.resolve("CONTRIBUTING.md")))
 				.filter((file) -> file.toString().endsWith(".md"))
 				.toList();

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ManualFormTests {
 
-	private static final Path DOCS = Path.of("..", "docs");
+	private static final Path DOCS = Path.of("../..", "docs");
 
 	private static final Pattern SECTION = Pattern.compile("(?m)^## (.*)$");
 

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ReleaseNamesTests {
 
-	private static final Path ROOT = Path.of("..");
+	private static final Path ROOT = Path.of("../..");
 
 	private static final Path VERSIONS = ROOT.resolve("docs/reference/versions.md");
 
@@ -38,7 +39,7 @@ class ReleaseNamesTests {
 	void noOtherPageNamesTheirCommits() throws IOException {
 		String[] commits = commits(VERSIONS, ROW).values().toArray(String[]::new);
 		List<Path> pages = new ArrayList<>(List.of(ROOT.resolve("README.md"), ROOT.resolve("CHANGELOG.md")));
-		try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
+		try (Stream<Path> files = Project.pages().stream()) {
 			files.filter((file) -> file.toString().endsWith(".md") && !file.equals(VERSIONS)).forEach(pages::add);
 		}
 		for (Path page : pages) {

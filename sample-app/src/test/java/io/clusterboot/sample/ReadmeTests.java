@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,7 +38,7 @@ class ReadmeTests {
 
 	@Test
 	void examplesOfTheDocsAreInTheSources() throws IOException {
-		try (Stream<Path> pages = Files.walk(ROOT.resolve("docs"))) {
+		try (Stream<Path> pages = Project.pages().stream()) {
 			pages.filter((page) -> page.toString().endsWith(".md"))
 				.flatMap((page) -> SNIPPET.matcher(read(page)).results())
 				.forEach(ReadmeTests::assertIsInItsSource);

@@ -135,7 +135,7 @@ class ClusterRuntimeHintsTests {
 
 	private static List<Path> protoFiles() throws IOException {
 		List<Path> files = new ArrayList<>();
-		try (Stream<Path> modules = Files.list(Path.of(".."))) {
+		try (Stream<Path> modules = Files.list(Path.of("../modules"))) {
 			for (Path root : modules.map((module) -> module.resolve("src/main/proto")).filter(Files::exists).toList()) {
 				try (Stream<Path> tree = Files.walk(root)) {
 					tree.filter(Files::isRegularFile).forEach(files::add);

@@ -114,8 +114,8 @@ class BudgetedSeedsTests {
 		}
 
 		private String command() {
-			return "java -jar cluster-simulator/target/cluster-simulator.jar run " + this.scenario.name() + " --seed "
-					+ this.seed + ((this.nodes > 0) ? " --nodes " + this.nodes : "")
+			return "java -jar testing/cluster-simulator/target/cluster-simulator.jar run " + this.scenario.name()
+					+ " --seed " + this.seed + ((this.nodes > 0) ? " --nodes " + this.nodes : "")
 					+ ((this.millis > 0) ? " --minutes " + this.millis / (double) MINUTE : "");
 		}
 

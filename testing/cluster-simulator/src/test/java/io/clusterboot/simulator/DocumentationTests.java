@@ -35,7 +35,7 @@ class DocumentationTests {
 	}
 
 	private static String text() throws IOException {
-		Path pages = Path.of("../docs/internals");
+		Path pages = Path.of("../../docs/internals");
 		return Files.readString(pages.resolve("simulator.md")) + Files.readString(pages.resolve("schedules.md"));
 	}
 

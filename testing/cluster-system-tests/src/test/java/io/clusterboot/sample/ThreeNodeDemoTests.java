@@ -67,7 +67,7 @@ class ThreeNodeDemoTests {
 
 	/**
 	 * The file for a new picture of the README, which shows the default ports:
-	 * {@code -Dscreenshot=../docs/images/page.png}.
+	 * {@code -Dscreenshot=../../docs/images/page.png}.
 	 */
 	private static final String SCREENSHOT = System.getProperty("screenshot");
 

@@ -36,7 +36,7 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class AlertsIT {
 
-	private static final Path MONITORING = Path.of("../deploy/monitoring");
+	private static final Path MONITORING = Path.of("../../deploy/monitoring");
 
 	private static final Path PROMETHEUS = Path.of("/usr/bin/prometheus");
 
@@ -165,7 +165,7 @@ class AlertsIT {
 	}
 
 	private void onProvoked(String name) {
-		assertThat(Path.of("../docs/reference/troubleshooting.md")).content().contains("### " + name);
+		assertThat(Path.of("../../docs/reference/troubleshooting.md")).content().contains("### " + name);
 		this.provoked.add(name);
 	}
 

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
+import io.clusterboot.testsupport.Project;
+
 import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -92,7 +94,7 @@ enum Application {
 	}
 
 	private Path jar() {
-		Path jar = Path.of(System.getProperty("cluster.jars", ".."), this.module, "target", this.module + ".jar");
+		Path jar = Project.module(this.module).resolve("target/" + this.module + ".jar");
 		if (!Files.exists(jar)) {
 			throw new IllegalStateException(jar + " does not exist. Build it with: mvn package -DskipTests");
 		}

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.clusterboot.testsupport.Project;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -18,7 +20,7 @@ enum Build {
 
 	RELEASED("target/released/" + release()), PRESENT(".");
 
-	private static final String APPLICATION = "cluster-system-tests/released-application";
+	private static final String APPLICATION = "testing/cluster-system-tests/released-application";
 
 	private static final Pattern MANAGED = Pattern
 		.compile("<dependency>\\s*<groupId>io\\.clusterboot</groupId>\\s*<artifactId>(.+)</artifactId>");
@@ -33,7 +35,7 @@ enum Build {
 	private final Path root;
 
 	Build(String directory) {
-		this.root = Path.of(System.getProperty("cluster.jars", ".."), directory).toAbsolutePath().normalize();
+		this.root = Project.ROOT.resolve(directory).normalize();
 	}
 
 	private static String release() {
@@ -150,7 +152,7 @@ enum Build {
 	}
 
 	Path file(String name) {
-		Path file = this.root.resolve(name);
+		Path file = Project.resolve(this.root, name);
 		if (!Files.exists(file)) {
 			throw new IllegalStateException(file + " does not exist. Run this test with .ci/released");
 		}

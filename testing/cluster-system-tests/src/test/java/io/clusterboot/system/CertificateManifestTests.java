@@ -37,7 +37,7 @@ class CertificateManifestTests {
 		});
 		List<Object> specs = new ArrayList<>();
 		for (Object document : new Yaml()
-			.loadAll(Files.readString(Path.of("../deploy/kubernetes/base/deployment/resources.yaml")))) {
+			.loadAll(Files.readString(Path.of("../../deploy/kubernetes/base/deployment/resources.yaml")))) {
 			if (document instanceof Map<?, ?> resource && resource.get("apiVersion").equals("cert-manager.io/v1")) {
 				Class<?> type = resource.get("kind").equals("Issuer") ? IssuerSpec.class : CertificateSpec.class;
 				specs.add(mapper.convertValue(resource.get("spec"), type));

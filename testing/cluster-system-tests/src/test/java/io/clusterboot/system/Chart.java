@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record Chart(Path directory) {
 
-	static final Chart PRESENT = new Chart(Path.of("../deploy/kubernetes/chart"));
+	static final Chart PRESENT = new Chart(Path.of("../../deploy/kubernetes/chart"));
 
 	/**
 	 * Returns the resources of the release {@code shop} in the namespace {@code prod}.

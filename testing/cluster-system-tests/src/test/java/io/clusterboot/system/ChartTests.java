@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 @Tag("slow")
 class ChartTests {
 
-	private static final Path PAGE = Path.of("../docs/reference/kubernetes.md");
+	private static final Path PAGE = Path.of("../../docs/reference/kubernetes.md");
 
 	@Test
 	void commandsOfTheGuideGiveThePodsTheSecret() throws IOException {

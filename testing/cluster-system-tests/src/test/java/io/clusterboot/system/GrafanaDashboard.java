@@ -15,7 +15,7 @@ final class GrafanaDashboard {
 	}
 
 	static JsonNode read() {
-		return JsonMapper.shared().readTree(Path.of("../deploy/monitoring/grafana-dashboard.json"));
+		return JsonMapper.shared().readTree(Path.of("../../deploy/monitoring/grafana-dashboard.json"));
 	}
 
 	/** Returns the queries of all panels, with the values of the variables. */

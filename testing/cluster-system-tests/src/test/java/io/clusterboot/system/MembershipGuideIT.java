@@ -115,7 +115,11 @@ class MembershipGuideIT {
 
 	/** Returns the fields of the first example in JSON on a page. */
 	private static Set<String> documentedFields(String page) throws IOException {
-		String json = JSON.matcher(Files.readString(Path.of("..", page))).results().findFirst().orElseThrow().group(1);
+		String json = JSON.matcher(Files.readString(Path.of("../..", page)))
+			.results()
+			.findFirst()
+			.orElseThrow()
+			.group(1);
 		return fields(JsonMapper.shared().readTree(json));
 	}
 

@@ -305,7 +305,7 @@ class OperatorQuestionsIT {
 	}
 
 	private static String ctl(int exitCode, String node, String... arguments) throws Exception {
-		ProcessBuilder command = new ProcessBuilder("../clusterctl/clusterctl", "--node", node)
+		ProcessBuilder command = new ProcessBuilder("../../tools/clusterctl/clusterctl", "--node", node)
 			.redirectErrorStream(true);
 		command.command().addAll(List.of(arguments));
 		command.environment().put("XDG_CACHE_HOME", "target");

@@ -32,7 +32,7 @@ enum Platform {
 
 	NOMAD("deploy-on-platforms.md", "Nomad");
 
-	static final Path GUIDES = Path.of("../docs/guides");
+	static final Path GUIDES = Path.of("../../docs/guides");
 
 	private static final int NOMAD_CLUSTER_PORT = 23456;
 

@@ -62,7 +62,7 @@ class ReleasedPropertiesIT {
 
 	/** Returns the sentence with the properties that a release refuses. */
 	private static String removals(String page, String release) throws IOException {
-		return Files.readAllLines(Path.of("../docs/reference", page))
+		return Files.readAllLines(Path.of("../../docs/reference", page))
 			.stream()
 			.filter((line) -> line.strip().startsWith("Before a rollback to " + release + ","))
 			.collect(Collectors.joining());

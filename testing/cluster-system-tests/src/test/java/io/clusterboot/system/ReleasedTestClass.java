@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.clusterboot.testsupport.Project;
 
 import org.springframework.util.function.ThrowingFunction;
 
@@ -33,7 +34,7 @@ record ReleasedTestClass(JavaClass type) {
 	static List<ReleasedTestClass> findAll() {
 		List<Path> directories = Stream.concat(Build.RELEASED.artifacts().stream(), Stream.of("clusterctl"))
 			.map((module) -> module + "/target/test-classes")
-			.map(RELEASE::resolve)
+			.map((path) -> Project.resolve(RELEASE, path))
 			.toList();
 		ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
 		return new ClassFileImporter().importPaths(directories)
@@ -78,7 +79,8 @@ record ReleasedTestClass(JavaClass type) {
 			.filter(ReleasedTestClass::isTestCode)
 			.map((level) -> file(level).getName(0) + "/src/test/java/" + level.getName().replace('.', '/') + ".java")
 			.map(Build.RELEASED::read)
-			.anyMatch((source) -> source.contains("com.tngtech.archunit") || source.contains("Path.of(\".."));
+			.anyMatch((source) -> source.contains("com.tngtech.archunit") || source.contains("Path.of(\"..")
+					|| source.contains(Project.class.getName()));
 	}
 
 	/**
@@ -111,8 +113,8 @@ record ReleasedTestClass(JavaClass type) {
 	}
 
 	private static boolean differs(Path path) throws IOException {
-		Path released = RELEASE.resolve(path);
-		Path present = Build.PRESENT.file("").resolve(path);
+		Path released = Project.resolve(RELEASE, path.toString());
+		Path present = Project.resolve(Project.ROOT, path.toString());
 		if (Files.isDirectory(released) && Files.isDirectory(present)) {
 			try (Stream<Path> before = Files.list(released); Stream<Path> now = Files.list(present)) {
 				return Stream.concat(before, now)
@@ -144,7 +146,8 @@ record ReleasedTestClass(JavaClass type) {
 
 	/** Returns a path such as {@code cluster-core/target/test-classes/...}. */
 	private static Path file(JavaClass type) {
-		return RELEASE.relativize(Path.of(type.getSource().orElseThrow().getUri()));
+		Path file = RELEASE.relativize(Path.of(type.getSource().orElseThrow().getUri()));
+		return file.getName(1).endsWith("target") ? file : file.subpath(1, file.getNameCount());
 	}
 
 }

@@ -17,6 +17,8 @@ import java.util.jar.Manifest;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
+import io.clusterboot.testsupport.Project;
+
 import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -65,10 +67,9 @@ final class ReplicaJar {
 	private void build(List<Path> classPath) throws IOException {
 		FileSystemUtils.deleteRecursively(this.directory);
 		Files.createDirectory(this.directory);
-		Path project = Path.of(System.getProperty("cluster.jars", "..")).toAbsolutePath().normalize();
 		List<String> jars = new ArrayList<>();
 		for (Path entry : classPath) {
-			boolean copies = entry.startsWith(project) || Files.isDirectory(entry);
+			boolean copies = entry.startsWith(Project.ROOT) || Files.isDirectory(entry);
 			// The JVM archives only the classes of relative entries.
 			jars.add(this.directory.relativize(copies ? copy(entry, jars.size()) : entry).toString());
 		}

@@ -135,7 +135,7 @@ class SeveralApplicationsIT {
 	}
 
 	private void assertServicesAreAsInTheGuide() throws IOException {
-		String guide = Files.readString(Path.of("../docs/guides/several-applications.md"));
+		String guide = Files.readString(Path.of("../../docs/guides/several-applications.md"));
 		int start = guide.indexOf('\n', guide.indexOf("$ clusterctl services"));
 		String expected = guide.substring(start, guide.indexOf("```", start));
 		Clusterctl.Result result = new Clusterctl(Build.PRESENT).run("--node " + this.oldWeb.url() + " services");

@@ -54,7 +54,8 @@ class SharedSecretIT {
 
 	private static String members(int exitCode, ClusterProcess node, Map<String, String> variables, String... options)
 			throws IOException, InterruptedException {
-		ProcessBuilder command = new ProcessBuilder("../clusterctl/clusterctl", "members", "--node", node.address());
+		ProcessBuilder command = new ProcessBuilder("../../tools/clusterctl/clusterctl", "members", "--node",
+				node.address());
 		command.command().addAll(List.of(options));
 		command.environment().put("XDG_CACHE_HOME", "target");
 		command.environment().putAll(variables);

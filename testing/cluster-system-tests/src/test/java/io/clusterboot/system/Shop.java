@@ -26,8 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Nodes of {@code cluster-system-tests/released-application}, each with the libraries of
- * one {@link Build}, and the journal of their work.
+ * Nodes of {@code testing/cluster-system-tests/released-application}, each with the
+ * libraries of one {@link Build}, and the journal of their work.
  */
 final class Shop {
 

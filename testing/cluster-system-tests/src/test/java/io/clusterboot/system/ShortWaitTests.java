@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,9 +44,9 @@ class ShortWaitTests {
 
 	private static List<Path> tests() throws IOException {
 		List<Path> tests = new ArrayList<>();
-		try (Stream<Path> modules = Files.list(Path.of(".."))) {
+		for (Path module : Project.modules()) {
 			// a plain build has no benchmarks
-			for (Path module : modules.filter((path) -> !path.endsWith("cluster-benchmarks")).toList()) {
+			if (!module.endsWith("cluster-benchmarks")) {
 				Path sources = module.resolve("src/test/java");
 				try (Stream<Path> files = Files.isDirectory(sources) ? Files.walk(sources) : Stream.empty()) {
 					files.filter((file) -> file.toString().endsWith("Tests.java")).forEach(tests::add);

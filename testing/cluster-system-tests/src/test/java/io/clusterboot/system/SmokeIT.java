@@ -43,7 +43,7 @@ class SmokeIT {
 
 	private static String clusterctl(ClusterProcess node, String command) {
 		return ClusterProcess.command(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-jar",
-				"../clusterctl/target/clusterctl.jar", "--node", node.url(), command);
+				"../../tools/clusterctl/target/clusterctl.jar", "--node", node.url(), command);
 	}
 
 }

@@ -96,8 +96,8 @@ public final class FleetCommand extends BenchmarkCommand {
 				"--replicas must be between 4 and " + (Machines.MAX_MACHINES - 2));
 		require(this.threads > 0 && this.seconds > 1 && this.timeout > 0,
 				"--threads and --timeout must be positive, and --seconds at least 2");
-		require(Files.isReadable(this.application),
-				this.application + " is missing. Build it with mvn package -DskipTests -pl cluster-benchmarks -am");
+		require(Files.isReadable(this.application), this.application
+				+ " is missing. Build it with mvn package -DskipTests -pl testing/cluster-benchmarks -am");
 		if (!Machines.isIsolated()) {
 			return Machines.isolate(commandLine().getParseResult().originalArgs());
 		}

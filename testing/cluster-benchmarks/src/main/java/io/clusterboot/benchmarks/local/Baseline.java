@@ -36,7 +36,10 @@ public final class Baseline {
 	}
 
 	private static Path find(Path checkout, String module) throws IOException {
-		try (Stream<Path> files = Files.list(checkout.resolve(module).resolve("target"))) {
+		// The auto-configuration is at the top, as all modules are up to 0.1.0-M4.
+		Path folder = Files.isDirectory(checkout.resolve("modules").resolve(module)) ? checkout.resolve("modules")
+				: checkout;
+		try (Stream<Path> files = Files.list(folder.resolve(module).resolve("target"))) {
 			return files.filter((file) -> file.getFileName().toString().matches(module + "-[\\d.]+(-SNAPSHOT)?\\.jar"))
 				.findFirst()
 				.orElseThrow(() -> new IOException(checkout + " has no jar of " + module + ". Build it first"));

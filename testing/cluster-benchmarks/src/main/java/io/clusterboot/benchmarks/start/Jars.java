@@ -43,7 +43,7 @@ record Jars(Map<Build, Path> byBuild) {
 	private static Path find(Path directory, String classifier) throws IOException {
 		Path jar = directory.resolve("application-start-" + classifier + ".jar");
 		if (!Files.isReadable(jar)) {
-			throw new IOException(jar + " is missing. Build the module cluster-benchmarks/application-start");
+			throw new IOException(jar + " is missing. Build the module testing/cluster-benchmarks/application-start");
 		}
 		return jar;
 	}

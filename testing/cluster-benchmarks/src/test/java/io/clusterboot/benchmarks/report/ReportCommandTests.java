@@ -21,10 +21,10 @@ class ReportCommandTests {
 
 	@Test
 	void theManualShowsItsRawResults() throws IOException {
-		Path manual = Path.of("..", "docs", "measurements");
+		Path manual = Path.of("../..", "docs", "measurements");
 		assertThat(ReportCommand.generate(manual)).containsKey(manual.resolve("membership.svg"))
 			.allSatisfy((file, expected) -> assertThat(contentOf(file.toFile(), StandardCharsets.UTF_8))
-				.as("%s. To update it, run: java -jar cluster-benchmarks/target/benchmarks.jar report", file)
+				.as("%s. To update it, run: java -jar testing/cluster-benchmarks/target/benchmarks.jar report", file)
 				.isEqualToNormalizingNewlines(expected));
 	}
 

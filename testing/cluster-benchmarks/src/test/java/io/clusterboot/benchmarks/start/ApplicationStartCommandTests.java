@@ -27,7 +27,7 @@ class ApplicationStartCommandTests {
 		int exit = new CommandLine(new ApplicationStartCommand()).setErr(new PrintWriter(err))
 			.execute("--jars", empty.toString());
 		assertThat(exit).isNotZero();
-		assertThat(err.toString()).contains("cluster-benchmarks/application-start");
+		assertThat(err.toString()).contains("testing/cluster-benchmarks/application-start");
 	}
 
 	@Test

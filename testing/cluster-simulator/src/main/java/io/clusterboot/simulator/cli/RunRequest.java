@@ -29,7 +29,7 @@ record RunRequest(Scenario scenario, @Nullable Path file, int nodes, long millis
 
 	/** Returns the command that reproduces the run. */
 	String reproduce(long seed) {
-		StringBuilder line = new StringBuilder("java -jar cluster-simulator/target/cluster-simulator.jar run ")
+		StringBuilder line = new StringBuilder("java -jar testing/cluster-simulator/target/cluster-simulator.jar run ")
 			.append((this.file != null) ? "--file " + this.file : this.scenario.name());
 		if (this.nodes > 0) {
 			line.append(" --nodes ").append(this.nodes);

@@ -99,7 +99,7 @@ class SimulatorMainTests {
 		assertThat(this.out.toString()).startsWith("FAILED planted, 3 nodes, seed 7")
 			.contains("the number of clusters is 1");
 		assertThat(this.err.toString()).isEqualToIgnoringNewLines(
-				"Reproduce it with: java -jar cluster-simulator/target/cluster-simulator.jar run --file " + file
+				"Reproduce it with: java -jar testing/cluster-simulator/target/cluster-simulator.jar run --file " + file
 						+ " --seed 7 --minutes 0.5 --set clusterboot.min-members=2");
 	}
 

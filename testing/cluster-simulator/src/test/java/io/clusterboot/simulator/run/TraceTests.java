@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class TraceTests {
 
-	private static final Path TRACES = Path.of("..", "docs", "internals", "traces");
+	private static final Path TRACES = Path.of("../..", "docs", "internals", "traces");
 
 	@ParameterizedTest
 	@ValueSource(strings = { "join", "leave", "failed-probe", "split" })
@@ -27,10 +27,9 @@ class TraceTests {
 		List<String> lines = new ArrayList<>();
 		Result result = Simulation.runWithTrace(schedule, 1, lines::add);
 		assertThat(result.violations()).isEmpty();
-		assertThat(lines)
-			.as("If the change is intended, update the file in docs/internals/traces: "
-					+ "java -jar cluster-simulator/target/cluster-simulator.jar run --file %1$s.yaml --trace %1$s.txt",
-					name)
+		assertThat(lines).as("If the change is intended, update the file in docs/internals/traces: "
+				+ "java -jar testing/cluster-simulator/target/cluster-simulator.jar run --file %1$s.yaml --trace %1$s.txt",
+				name)
 			.isEqualTo(Files.readAllLines(TRACES.resolve(name + ".txt")));
 	}
 

@@ -363,7 +363,7 @@ abstract class JdbcContactPointsContract extends LeaseTableContract {
 	}
 
 	private static List<String> statements(String file) throws IOException {
-		String script = Files.readString(Path.of("../deploy/database", file));
+		String script = Files.readString(Path.of("../../deploy/database", file));
 		return Stream.of(script.replaceAll("(?m)^--.*", "").strip().split(";"))
 			.map((statement) -> statement.strip().replaceAll("\\s+", " ").replace("( ", "(").replace(" )", ")"))
 			.toList();
