@@ -108,7 +108,6 @@ class IsolatedTestEnvironmentPostProcessorTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-transport")
 	void contextsOfATestShareASecretIfItsVariableIsMissing() throws IOException {
 		Files.writeString(this.directory.resolve("application.properties"), """
 				clusterboot.security.secret=${NO_SUCH_SECRET}

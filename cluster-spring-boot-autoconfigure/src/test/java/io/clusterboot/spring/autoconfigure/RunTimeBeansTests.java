@@ -110,7 +110,6 @@ class RunTimeBeansTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-stores")
 	void worksWithGeneratedDefinitions(@TempDir Path directory) throws Exception {
 		assertThat(AheadOfTime.run(PlatformAotApplication.class, directory)).contains("Starting AOT-processed",
 				"2 sources and a KubernetesLeaseStore");

@@ -115,7 +115,6 @@ class SecretPropertiesTests {
 
 	@ParameterizedTest
 	@Tag("long")
-	@Tag("turn-transport")
 	@CsvSource({ "never, CLUSTERBOOT_SECURITY_ACCEPTEDSECRETS", "always, CLUSTERBOOT_SECURITY_ACCEPTED_SECRETS" })
 	void aSecretOpensTheNodeToOtherMachinesAndNoEndpointShowsIt(String show, String accepted, CapturedOutput output) {
 		Map<String, Object> variables = Map.of("CLUSTER_SECRET", SECRET + "\n", accepted, SECRET + "b",

@@ -67,7 +67,6 @@ class FullSpeedIT {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-messaging")
 	void aPausedReceiverFillsOnlyItsQueueAndDoesNotAffectOtherMembers() {
 		start(LARGE);
 		flow(8);

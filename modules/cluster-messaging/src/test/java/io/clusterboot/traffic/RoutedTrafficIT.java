@@ -21,7 +21,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * connections and the receivers record each message.
  */
 @Tag("long")
-@Tag("turn-messaging")
 class RoutedTrafficIT {
 
 	private static final int RECEIVERS = 9;

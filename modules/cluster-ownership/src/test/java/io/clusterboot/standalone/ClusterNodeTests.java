@@ -124,7 +124,6 @@ class ClusterNodeTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-transport")
 	void nodesWithASecretFormAClusterThatAnotherNameCannotJoin() throws Exception {
 		ClusterSettings open = ClusterSettings.builder().name("shop").address(ANY_PORT).bindHost("0.0.0.0").build();
 		try (ClusterNode first = ClusterNode.builder(open).secret(OLD_SECRET, NEW_SECRET).start()) {

@@ -199,7 +199,6 @@ class MembershipProtocolTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 4, 10, 30, 100 })
 	@Tag("long")
-	@Tag("turn-failures")
 	void aShortSplitDownsNoMember(int size) {
 		SimulatedCluster cluster = formed(29, size);
 		cluster.network().cutBothWays(cluster.nodes(0, size / 2), cluster.nodes(size / 2, size));
@@ -219,7 +218,6 @@ class MembershipProtocolTests {
 	@ParameterizedTest
 	@MethodSource("seedsOfThreeSides")
 	@Tag("long")
-	@Tag("turn-failures")
 	void noneOfThreeSidesOfALargeClusterActs(long seed) {
 		SimulatedCluster cluster = formed(seed, 100);
 		// each side has one of the three seed nodes

@@ -23,7 +23,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
  * members.
  */
 @Tag("long")
-@Tag("turn-operations")
 class StompInBrowsersTests {
 
 	private static final HasTextOptions SOON = new HasTextOptions()

@@ -43,7 +43,6 @@ import static org.awaitility.Awaitility.await;
  * Tests the three nodes of the demo, and their page in a browser.
  */
 @Tag("long")
-@Tag("turn-membership")
 class ThreeNodeDemoTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -80,7 +80,6 @@ class AlertsIT {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-operations")
 	void alertsAreSilentDuringARollingUpdateAndFireWhenTheyAreProvoked() throws Exception {
 		Assumptions.assumeTrue(Files.isExecutable(PROMETHEUS), "Prometheus is not installed");
 		assertThat(new ProcessBuilder("promtool", "check", "rules", MONITORING + "/alerts.yaml").start().waitFor())

@@ -19,7 +19,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
  */
 @Tag("network")
 @Tag("long")
-@Tag("turn-transport")
 class BlueGreenIT {
 
 	/** Longer than it takes until shards move to a new member. */

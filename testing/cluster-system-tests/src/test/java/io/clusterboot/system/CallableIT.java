@@ -20,7 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that a reachable member can be called, or that the caller reports why not.
  */
 @Tag("long")
-@Tag("turn-messaging")
 @Tag("network")
 class CallableIT {
 

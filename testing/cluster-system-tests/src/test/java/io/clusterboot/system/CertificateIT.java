@@ -28,7 +28,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Replaces the certificates of three running nodes.
  */
 @Tag("long")
-@Tag("turn-transport")
 class CertificateIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -17,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("network")
 @Tag("long")
-@Tag("turn-messaging")
 class ClosedPortIT {
 
 	/** The row of a node that has crashed expires, and the next lookup shows that. */

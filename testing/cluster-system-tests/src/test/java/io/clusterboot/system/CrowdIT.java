@@ -26,7 +26,6 @@ class CrowdIT {
 	private static final int SIZE = Integer.getInteger("crowd.size", 14);
 
 	@Test
-	@Tag("turn-membership")
 	void halfOfTheMembersCrashTogetherAndAreRemoved() {
 		try (Fleet fleet = fleet("crowd", SIZE)) {
 			fleet.startAndAgree(CONCURRENT_STARTS);
@@ -57,7 +56,6 @@ class CrowdIT {
 	}
 
 	@Test
-	@Tag("turn-membership")
 	void tenAreRestartedOneByOneAndAlwaysHaveALeader() {
 		try (Fleet fleet = fleet("rolling", 10); Alarms ignored = new Alarms(fleet.nodes())) {
 			fleet.startAndAgree(CONCURRENT_STARTS);

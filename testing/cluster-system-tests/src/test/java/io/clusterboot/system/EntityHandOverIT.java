@@ -45,7 +45,6 @@ class EntityHandOverIT {
 	private Path directory;
 
 	@Test
-	@Tag("turn-entities")
 	void rollingUpdateFailsNoCall() throws Exception {
 		run("accounts-update", (fleet, bank) -> {
 			List<Duration> delays = new ArrayList<>();
@@ -72,7 +71,6 @@ class EntityHandOverIT {
 	}
 
 	@Test
-	@Tag("turn-entities")
 	void rebalanceAndDrainFailNoCall() throws Exception {
 		run("accounts-drain", (fleet, bank) -> {
 			ClusterProcess node = fleet.node(isLeader(fleet.node(0)) ? 1 : 0);

@@ -20,7 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * test starts with five members that agree.
  */
 @Tag("long")
-@Tag("turn-failures")
 class FailureIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -15,7 +15,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * which has both as seed nodes, joins one cluster and finds the other one.
  */
 @Tag("long")
-@Tag("turn-membership")
 class ForeignClusterIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

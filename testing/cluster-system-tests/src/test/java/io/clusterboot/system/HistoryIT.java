@@ -42,7 +42,6 @@ class HistoryIT {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-ownership")
 	void eachPromiseHoldsUnderRandomFaults() {
 		long seed = Long.getLong("history.seed", new Random().nextInt(1_000_000));
 		Duration length = Duration.ofSeconds(Integer.getInteger("history.seconds", 60));

@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * a crash. {@link HistoryIT} applies the other faults, between machines.
  */
 @Tag("long")
-@Tag("turn-ownership")
 class JobIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -78,7 +78,6 @@ class KotlinAndAgentsIT {
 	@ParameterizedTest
 	@EnumSource
 	@Tag("long")
-	@Tag("turn-entities")
 	void workRunsOnceUnder(Agent agent) throws IOException {
 		List<String> reports = new CopyOnWriteArrayList<>();
 		HttpServer collector = startCollector(reports);

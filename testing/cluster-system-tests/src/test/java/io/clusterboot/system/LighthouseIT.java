@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests applications whose seed nodes are lighthouses.
  */
 @Tag("long")
-@Tag("turn-membership")
 class LighthouseIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -56,7 +56,6 @@ import static org.awaitility.Awaitility.await;
  * clusterctl.
  */
 @Tag("long")
-@Tag("turn-operations")
 class OperatorQuestionsIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -32,7 +32,6 @@ class OrdinaryEventsIT {
 
 	@Test
 	@Tag("network")
-	@Tag("turn-failures")
 	void twoReplicasHaveALeaderAgainAfterTheFirstOneHasCrashedAndWasReplaced() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("replicas", 3)) {
 			IntStream.range(0, 3).forEach((index) -> fleet.node(index).on(network.host(index)));
@@ -64,7 +63,6 @@ class OrdinaryEventsIT {
 	}
 
 	@Test
-	@Tag("turn-membership")
 	void newApplicationsJoinTheSeedNodesAfterAllApplicationsHaveCrashed() {
 		List<ClusterProcess> lighthouses = List.of(ClusterProcess.lighthouse("seed-0"),
 				ClusterProcess.lighthouse("seed-1"));
@@ -84,7 +82,6 @@ class OrdinaryEventsIT {
 
 	@Test
 	@Tag("network")
-	@Tag("turn-failures")
 	void aNodeThatRestartsWhileItIsCutOffServesWithoutALeader() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("cut-off", 3)) {
 			IntStream.range(0, 3).forEach((index) -> fleet.node(index).on(network.host(index)));
@@ -114,7 +111,6 @@ class OrdinaryEventsIT {
 	}
 
 	@Test
-	@Tag("turn-membership")
 	void anotherNumberOfObserversIsInForceOnceAllNodesHaveIt() {
 		int observers = 7;
 		try (Fleet fleet = fleet("observers", 3)) {
@@ -145,7 +141,6 @@ class OrdinaryEventsIT {
 	}
 
 	@Test
-	@Tag("turn-failures")
 	void fourKeepTheirLeaderWhenEightNewcomersCrashAtOnce() {
 		// The newcomers have lower ports, so they are preferred as leaders.
 		List<ClusterProcess> newcomers = ClusterProcess.samples("newcomer", 8);

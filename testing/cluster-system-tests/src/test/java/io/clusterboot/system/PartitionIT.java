@@ -42,7 +42,6 @@ class PartitionIT {
 
 	@ParameterizedTest
 	@MethodSource("splits")
-	@Tag("turn-membership")
 	void ofFiveMembersOnlyThreeHaveALeaderDuringASplit(int repetition) {
 		try (Network network = Network.create(5); Fleet fleet = fleet("split-" + repetition, network, 0, 1, 3)) {
 			fleet.startAndAgree();
@@ -93,7 +92,6 @@ class PartitionIT {
 	}
 
 	@Test
-	@Tag("turn-failures")
 	void halvesThatReconnectInTimeRemoveNoMember() {
 		try (Network network = Network.create(4); Fleet fleet = fleet("halves", network, 0, 2)) {
 			// On a busy machine, the halves notice the failure at different times.
@@ -112,7 +110,6 @@ class PartitionIT {
 	}
 
 	@Test
-	@Tag("turn-failures")
 	void aBadLinkBetweenTwoMembersIsOnlyReported() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("link", network, 0, 1, 2)) {
 			fleet.startAndAgree();
@@ -144,7 +141,6 @@ class PartitionIT {
 	}
 
 	@Test
-	@Tag("turn-failures")
 	void aNodeThatRepeatedlyReceivesNothingDoesNotAffectOthers() {
 		int cycles = Integer.getInteger("flapper.cycles", 4);
 		try (Network network = Network.create(5); Fleet fleet = fleet("flapper", network, 0, 1, 2)) {

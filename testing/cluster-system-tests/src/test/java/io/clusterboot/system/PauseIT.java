@@ -18,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Every test starts with five members that agree.
  */
 @Tag("long")
-@Tag("turn-failures")
 class PauseIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

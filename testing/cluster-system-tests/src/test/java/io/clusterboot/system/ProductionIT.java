@@ -93,7 +93,6 @@ class ProductionIT {
 	}
 
 	@Test
-	@Tag("turn-transport")
 	void secretRotatesOnPostgres() throws Exception {
 		try (PostgresServer server = startPostgres()) {
 			rotateSecret(server.url());
@@ -101,7 +100,6 @@ class ProductionIT {
 	}
 
 	@Test
-	@Tag("turn-stores")
 	void secretRotatesOnMariaDb() throws Exception {
 		int port = ServerProcess.freePort();
 		String url = "jdbc:mariadb://%s:%d/shop?createDatabaseIfNotExist=true".formatted(this.network.machine(), port);
@@ -116,7 +114,6 @@ class ProductionIT {
 	}
 
 	@Test
-	@Tag("turn-operations")
 	void configurationsForEcsCloudFoundryAndNomadFormACluster() throws Exception {
 		try (PostgresServer server = startPostgres()) {
 			for (Platform platform : List.of(Platform.ECS, Platform.CLOUD_FOUNDRY, Platform.NOMAD)) {
@@ -127,7 +124,6 @@ class ProductionIT {
 	}
 
 	@Test
-	@Tag("turn-operations")
 	void configurationsForMachinesAndComposeFormACluster() throws IOException {
 		HostsFile names = new HostsFile(this.name);
 		for (Platform platform : List.of(Platform.MACHINES, Platform.COMPOSE, Platform.MACHINES)) {

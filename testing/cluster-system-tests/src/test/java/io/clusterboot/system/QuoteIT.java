@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that quotes are available when a member that serves them crashes.
  */
 @Tag("long")
-@Tag("turn-messaging")
 class QuoteIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

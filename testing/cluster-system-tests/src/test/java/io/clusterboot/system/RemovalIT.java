@@ -19,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * declares DOWN.
  */
 @Tag("long")
-@Tag("turn-membership")
 class RemovalIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

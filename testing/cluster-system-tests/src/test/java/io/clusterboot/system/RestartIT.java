@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests a killed node that starts again at the same address.
  */
 @Tag("long")
-@Tag("turn-membership")
 class RestartIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -17,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("network")
 @Tag("long")
-@Tag("turn-messaging")
 class RollingRestartIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -19,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code clusterboot.host}.
  */
 @Tag("long")
-@Tag("turn-transport")
 @Tag("network")
 class SeedNamesIT {
 

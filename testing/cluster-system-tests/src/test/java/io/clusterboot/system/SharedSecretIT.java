@@ -18,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * secret, which each of them gets in another way.
  */
 @Tag("long")
-@Tag("turn-transport")
 class SharedSecretIT {
 
 	private static final String OLD = "h1dden-0123456789abcdef0123456789";

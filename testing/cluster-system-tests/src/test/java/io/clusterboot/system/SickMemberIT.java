@@ -17,7 +17,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 /** The owner of the jobs answers each probe, but leaks its pool and then deadlocks. */
 @Tag("network")
 @Tag("long")
-@Tag("turn-entities")
 class SickMemberIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

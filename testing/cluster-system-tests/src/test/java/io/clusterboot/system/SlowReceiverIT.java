@@ -16,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("network")
 @Tag("long")
-@Tag("turn-messaging")
 class SlowReceiverIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);

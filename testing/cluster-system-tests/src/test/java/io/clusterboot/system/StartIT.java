@@ -19,7 +19,6 @@ class StartIT {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-transport")
 	void tenNodesThatStartTogetherFormOneCluster() {
 		try (Fleet fleet = new Fleet(samples("ten", 10))) {
 			fleet.nodes().forEach((node) -> node.withSeeds(List.of(fleet.node(0))));
@@ -33,7 +32,6 @@ class StartIT {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-membership")
 	void fiveNodesFormOneClusterAfterAllWereKilled() {
 		try (Fleet fleet = new Fleet(samples("again", 5))) {
 			fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes().subList(0, 3)));

@@ -18,21 +18,18 @@ import org.junit.jupiter.api.function.Executable;
 class TakeoverIT {
 
 	@Test
-	@Tag("turn-ownership")
 	void keysOfAKilledReplicaPassOn() {
 		Concurrently.run(List.of(ownerAndLeader(Topology.SEEDS, "killed", Deployment::kill),
 				ownerAndLeader(Topology.WITNESS, "killed", Deployment::kill)));
 	}
 
 	@Test
-	@Tag("turn-ownership")
 	void keysOfAFrozenReplicaPassOn() {
 		Concurrently.run(List.of(ownerAndLeader(Topology.SEEDS, "frozen", Deployment::freeze),
 				ownerAndLeader(Topology.WITNESS, "frozen", Deployment::freeze)));
 	}
 
 	@Test
-	@Tag("turn-failures")
 	void keysOfARejectedOrLostReplicaPassOn() {
 		Concurrently
 			.run(List.of(TakeoverIT::rejectOwner, ownerAndLeader(Topology.WITNESS, "lost", Deployment::loseMachine)));

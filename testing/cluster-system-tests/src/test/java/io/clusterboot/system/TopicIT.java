@@ -37,7 +37,6 @@ class TopicIT {
 	private Path directory;
 
 	@Test
-	@Tag("turn-messaging")
 	void aMemberThatLeavesOrDrainsByCommandDeliversAllThatItHasAccepted() throws IOException {
 		Announcements announcements = new Announcements("command", TopicAnnouncer.TOPIC);
 		try (Fleet fleet = replicas("command", announcements)) {
@@ -58,7 +57,6 @@ class TopicIT {
 	}
 
 	@Test
-	@Tag("turn-messaging")
 	void subscribersThatNeverReadExhaustNoHeapAndDelayNoLock() throws IOException {
 		Announcements announcements = new Announcements("flood", TopicAnnouncer.TOPIC);
 		try (Fleet fleet = replicas("flood", announcements)) {

@@ -32,13 +32,11 @@ class WitnessOutageIT {
 	private static final String ENTITY_CALL = "/balances/0/1";
 
 	@Test
-	@Tag("turn-stores")
 	void workContinuesWithoutTheDatabase() {
 		Concurrently.run(List.of(WitnessOutageIT::threeReplicas, WitnessOutageIT::oneReplica));
 	}
 
 	@Test
-	@Tag("turn-ownership")
 	void workResumesAfterSeveralFailuresAtOnce() {
 		Concurrently.run(List.of(WitnessOutageIT::failuresWithoutTheDatabase, WitnessOutageIT::allCrash));
 	}

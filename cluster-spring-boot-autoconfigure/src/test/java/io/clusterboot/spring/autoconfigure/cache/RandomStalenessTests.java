@@ -45,7 +45,6 @@ class RandomStalenessTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-entities")
 	void noReadIsStalerThanTheBoundInSeveralRounds() throws Exception {
 		run(Duration.ofSeconds(40));
 	}

@@ -79,7 +79,6 @@ class StalenessBoundTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-entities")
 	void noReadIsStalerThanTheBoundAroundManyCuts() throws Exception {
 		run(14);
 	}

@@ -41,7 +41,6 @@ class EntityAheadOfTimeTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-entities")
 	void generatedDefinitionsKeepTheProxyAndTheGuard(@TempDir Path directory) throws Exception {
 		assertThat(AheadOfTime.run(EntityAotApplication.class, directory)).contains("Starting AOT-processed",
 				"Run in transaction: true on cluster-",

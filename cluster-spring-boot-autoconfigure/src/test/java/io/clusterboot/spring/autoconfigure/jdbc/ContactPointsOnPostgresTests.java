@@ -39,7 +39,6 @@ import static org.awaitility.Awaitility.await;
  * and crashes. Skipped if PostgreSQL is not installed.
  */
 @Tag("long")
-@Tag("turn-stores")
 @ExtendWith(OutputCaptureExtension.class)
 class ContactPointsOnPostgresTests {
 

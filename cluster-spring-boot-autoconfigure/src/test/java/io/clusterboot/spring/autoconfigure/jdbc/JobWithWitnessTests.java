@@ -35,7 +35,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * PostgreSQL is not installed.
  */
 @Tag("long")
-@Tag("turn-stores")
 class JobWithWitnessTests {
 
 	private static final String RUN = "run ";

@@ -177,7 +177,6 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-stores")
 	void worksAheadOfTime(@TempDir Path directory) throws Exception {
 		assertThat(AheadOfTime.run(TasksAotApplication.class, directory)).contains("Starting AOT-processed",
 				"ran [owned]");

@@ -68,7 +68,6 @@ class ClusterWithTlsTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-transport")
 	void aNodeWithAnotherSecretFormsNoGroupOfItsOwn() {
 		TlsMaterial secret = TlsMaterial.of(new QuickKeys().accepting());
 		ClusterRuntime member = add(secret);

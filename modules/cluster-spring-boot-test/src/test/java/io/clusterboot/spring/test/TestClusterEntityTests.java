@@ -23,7 +23,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for entities in a {@link TestCluster}. */
 @Tag("long")
-@Tag("turn-entities")
 @SpringBootTest(classes = TestClusterEntityTests.Application.class, webEnvironment = WebEnvironment.NONE)
 @AutoConfigureTestCluster
 class TestClusterEntityTests {

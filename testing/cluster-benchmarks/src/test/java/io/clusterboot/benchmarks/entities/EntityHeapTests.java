@@ -18,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Samples the heap under loads that would fill it if a host had no limits. */
 @Tag("long")
-@Tag("turn-entities")
 class EntityHeapTests {
 
 	private static final int STEPS = 10;

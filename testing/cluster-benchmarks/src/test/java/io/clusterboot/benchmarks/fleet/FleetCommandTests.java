@@ -45,7 +45,6 @@ class FleetCommandTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-membership")
 	void growsLosesMembersAndShrinks(@TempDir Path directory) throws IOException {
 		Path file = directory.resolve("results.jsonl");
 		assertThat(new CommandLine(BenchmarksMain.class).execute("fleet", "scale", "--replicas=7", "--seconds=2",

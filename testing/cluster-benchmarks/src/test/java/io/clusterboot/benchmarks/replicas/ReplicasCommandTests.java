@@ -24,7 +24,6 @@ class ReplicasCommandTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-messaging")
 	void takesEachMeasureOfThisBuild() {
 		assertThat(execute("--system=clusterboot")).as("%s", this.out).isZero();
 		for (Measure measure : Measure.values()) {
@@ -35,7 +34,6 @@ class ReplicasCommandTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-entities")
 	void comparesEntitiesWithHazelcast() {
 		assertThat(execute("--system=clusterboot,hazelcast", "--measure=entity,entities", "--bare")).as("%s", this.out)
 			.isZero();

@@ -27,7 +27,6 @@ class WorkersCommandTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-entities")
 	void takesEachMeasure() throws IOException {
 		Path file = this.directory.resolve("results.jsonl");
 		assertThat(execute("--ids=1000", "--seconds=1", "--connections=5,16", "--rows=5", "--results=" + file,

@@ -223,7 +223,6 @@ class EntitiesTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-entities")
 	void fiftyHostsConverge() {
 		forSeeds(1, 50, () -> {
 			this.cluster.node(7).crash();

@@ -62,7 +62,6 @@ import static org.mockito.BDDMockito.given;
 		webEnvironment = WebEnvironment.RANDOM_PORT, properties = "clusterboot.enabled=false")
 @DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
 @Tag("long")
-@Tag("turn-operations")
 class ClusterPageTests {
 
 	@RegisterExtension

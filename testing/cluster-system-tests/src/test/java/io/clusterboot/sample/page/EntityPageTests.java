@@ -47,7 +47,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 				"spring.test.metrics.export=true" })
 @DirtiesContext
 @Tag("long")
-@Tag("turn-entities")
 class EntityPageTests {
 
 	@RegisterExtension

@@ -52,7 +52,6 @@ import static org.awaitility.Awaitility.await;
 @MockitoBean(types = TrafficController.class)
 @DirtiesContext
 @Tag("long")
-@Tag("turn-operations")
 class JobPageTests {
 
 	private static final Instant LAST_NIGHT = Instant.parse("2026-01-30T02:00:00Z");

@@ -17,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * CONTRIBUTING.md.
  */
 @Tag("long")
-@Tag("turn-transport")
 class CallFuzzTests {
 
 	/**

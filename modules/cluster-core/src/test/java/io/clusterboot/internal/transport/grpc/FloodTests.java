@@ -39,7 +39,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * while probes on the link are answered, memory does not grow, and few lines are logged.
  */
 @Tag("long")
-@Tag("turn-transport")
 class FloodTests {
 
 	private static final Digest DIGEST = new Digest(Fingerprint.ZERO, Fingerprint.ZERO, Fingerprint.ZERO);

@@ -17,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Fuzz tests for {@link FrameCodec} with arbitrary frames: see CONTRIBUTING.md.
  */
 @Tag("long")
-@Tag("turn-transport")
 class FrameFuzzTests {
 
 	static final List<NodeId> NODES = List.of(new NodeId(new NodeAddress("127.0.0.1", 7001), 5),

@@ -21,7 +21,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * and all messages that it sends can be decoded.
  */
 @Tag("long")
-@Tag("turn-transport")
 class HandshakeFuzzTests {
 
 	private static final int MOST_STEPS = 100;

@@ -18,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Fuzz tests for {@link MessageBatchDecoder} with arbitrary batches: see CONTRIBUTING.md.
  */
 @Tag("long")
-@Tag("turn-transport")
 class MessageBatchFuzzTests {
 
 	/**
