@@ -4,7 +4,6 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.concurrent.CountDownLatch;
 
-import io.clusterboot.ownership.OwnershipRevokedEvent;
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -32,7 +31,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
-import org.springframework.context.event.EventListener;
 import org.springframework.context.support.SimpleThreadScope;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AliasFor;
@@ -460,15 +458,6 @@ class GuardedJobTests {
 		void block() throws InterruptedException {
 			this.journal.add("entered");
 			this.end.await();
-		}
-
-	}
-
-	record Releases(Journal journal) {
-
-		@EventListener
-		void onRevoked(OwnershipRevokedEvent event) {
-			this.journal.add("released " + event.key());
 		}
 
 	}

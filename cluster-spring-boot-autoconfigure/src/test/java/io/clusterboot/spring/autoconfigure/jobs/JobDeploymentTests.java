@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.ownership;
+package io.clusterboot.spring.autoconfigure.jobs;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +19,7 @@ import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

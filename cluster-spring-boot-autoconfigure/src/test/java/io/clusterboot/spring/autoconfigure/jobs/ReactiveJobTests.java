@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.ownership;
+package io.clusterboot.spring.autoconfigure.jobs;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -6,6 +6,9 @@ import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
+import io.clusterboot.spring.autoconfigure.ownership.GuardedApplication;
+import io.clusterboot.spring.autoconfigure.ownership.Journal;
+import io.clusterboot.spring.autoconfigure.ownership.Releases;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +34,7 @@ class ReactiveJobTests {
 
 	@Test
 	void aRunLastsUntilItsPublisherCompletes() {
-		GuardedApplication.runner(Pending.class, GuardedJobTests.Releases.class)
+		GuardedApplication.runner(Pending.class, Releases.class)
 			.withPropertyValues("spring.task.scheduling.pool.size=2")
 			.run((context) -> {
 				Journal journal = GuardedApplication.journal(context);
@@ -50,7 +53,7 @@ class ReactiveJobTests {
 
 	@Test
 	void aCancelledScheduleKeepsItsKeyUntilItsPublisherCompletes() {
-		GuardedApplication.runner(Pending.class, GuardedJobTests.Releases.class)
+		GuardedApplication.runner(Pending.class, Releases.class)
 			.withPropertyValues("spring.task.scheduling.pool.size=2")
 			.run((context) -> {
 				Journal journal = GuardedApplication.journal(context);

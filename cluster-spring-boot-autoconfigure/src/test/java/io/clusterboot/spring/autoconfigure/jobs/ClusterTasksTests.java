@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.ownership;
+package io.clusterboot.spring.autoconfigure.jobs;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +30,10 @@ import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.AheadOfTime;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterTasksAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.GuardedApplication;
+import io.clusterboot.spring.autoconfigure.ownership.Journal;
 import io.clusterboot.testsupport.Patience;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;

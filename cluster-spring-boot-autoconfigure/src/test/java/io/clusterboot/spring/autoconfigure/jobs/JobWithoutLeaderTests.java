@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.ownership;
+package io.clusterboot.spring.autoconfigure.jobs;
 
 import java.time.Clock;
 import java.time.Duration;

@@ -1,9 +1,13 @@
-package io.clusterboot.spring.autoconfigure.ownership;
+package io.clusterboot.spring.autoconfigure.jobs;
 
 import io.clusterboot.spring.ClusterTasks;
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterTasksAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.GuardedApplication;
+import io.clusterboot.spring.autoconfigure.ownership.Journal;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;

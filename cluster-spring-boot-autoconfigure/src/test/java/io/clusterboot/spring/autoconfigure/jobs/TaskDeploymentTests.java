@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.ownership;
+package io.clusterboot.spring.autoconfigure.jobs;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +22,8 @@ import io.clusterboot.spring.ClusterTasks;
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterTasksAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;

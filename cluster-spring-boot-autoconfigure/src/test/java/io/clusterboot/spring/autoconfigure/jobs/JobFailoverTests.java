@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.ownership;
+package io.clusterboot.spring.autoconfigure.jobs;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -14,6 +14,8 @@ import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpoint;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointWebExtension;
+import io.clusterboot.spring.autoconfigure.ownership.GuardedApplication;
+import io.clusterboot.spring.autoconfigure.ownership.Journal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
