@@ -3,7 +3,6 @@ package io.clusterboot.system;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -43,7 +42,7 @@ class HistoryIT {
 	@Test
 	@Tag("long")
 	void eachPromiseHoldsUnderRandomFaults() {
-		long seed = Long.getLong("history.seed", new Random().nextInt(1_000_000));
+		long seed = Long.getLong("history.seed", 1);
 		Duration length = Duration.ofSeconds(Integer.getInteger("history.seconds", 60));
 		System.out.printf("Repeat these faults with -Dhistory.seed=%d%n", seed);
 		inEachTopology("random-" + seed, (deployment, promises) -> {

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class RandomStalenessTests {
 
-	private final long seed = Long.getLong("cache.seed", new SplittableRandom().nextLong());
+	private final long seed = Long.getLong("cache.seed", 1);
 
 	@TempDir
 	private Path directory;

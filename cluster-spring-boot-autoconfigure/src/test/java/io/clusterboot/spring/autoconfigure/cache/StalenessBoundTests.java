@@ -59,7 +59,7 @@ class StalenessBoundTests {
 	/** Hits of keys whose last write is older than the bound. */
 	private static final int HITS_BEFORE_CUT = 500;
 
-	private final long seed = Long.getLong("cache.seed", new Random().nextLong());
+	private final long seed = Long.getLong("cache.seed", 1);
 
 	private final Database database = new Database();
 

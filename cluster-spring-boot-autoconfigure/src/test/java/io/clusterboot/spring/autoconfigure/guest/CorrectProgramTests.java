@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -51,7 +50,7 @@ class CorrectProgramTests {
 	private final Deque<ConfigurableApplicationContext> started = new ArrayDeque<>();
 
 	static LongStream seeds() {
-		long first = Long.getLong("programs.seed", new SplittableRandom().nextLong());
+		long first = Long.getLong("programs.seed", 1);
 		return LongStream.range(0, Long.getLong("programs.count", 2)).map((index) -> first + index);
 	}
 

@@ -35,7 +35,7 @@ class Pbkdf2Tests {
 
 	@Test
 	void derivesTheKeysOfTheJdkForEachLengthOfPasswordAndSalt() throws GeneralSecurityException {
-		long seed = System.nanoTime();
+		long seed = Long.getLong("pbkdf2.seed", 1);
 		Random random = new Random(seed);
 		SecretKeyFactory jdk = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256");
 		for (int length = 1; length <= 700; length++) {

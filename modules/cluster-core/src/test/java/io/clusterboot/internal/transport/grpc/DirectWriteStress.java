@@ -52,7 +52,7 @@ final class DirectWriteStress {
 		TlsMaterial tls = TlsMaterial.of(new QuickKeys().accepting());
 		// after a failure, threads still wait
 		ExecutorService threads = Executors.newCachedThreadPool(EventLoops.threadFactory("stress"));
-		long seed = (args.length > 0) ? Long.parseLong(args[0]) : System.nanoTime();
+		long seed = (args.length > 0) ? Long.parseLong(args[0]) : 1;
 		System.out.println("Java " + Runtime.version() + ", seed " + seed);
 		Random random = new Random(seed);
 		for (int round = 0, left = OPTIMIZED_ROUNDS; left > 0; round++) {

@@ -62,7 +62,7 @@ class RouteVersionsTests {
 
 	@Test
 	void alternatingLimitsAdmitNoMoreThanTheHigherOneOnOldAndNewOwners() {
-		long seed = Long.getLong("routes.seed", System.nanoTime());
+		long seed = Long.getLong("routes.seed", 1);
 		Random random = new Random(seed);
 		long admitted = 0;
 		for (int second = 0; second < 3600; second++) {

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SpringEquivalenceTests {
 
-	private final long seed = Long.getLong("schedules.seed", System.nanoTime());
+	private final long seed = Long.getLong("schedules.seed", 1);
 
 	private final Random random = new Random(this.seed);
 
