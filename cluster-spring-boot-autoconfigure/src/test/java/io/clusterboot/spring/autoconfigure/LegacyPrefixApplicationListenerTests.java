@@ -247,8 +247,9 @@ class LegacyPrefixApplicationListenerTests {
 		assertThat(context.getBean(ClusterProperties.class).minMembersByRole()).isEqualTo(Map.of("web", 2));
 		assertThat(context.getBean(ClusterMessagingProperties.class).service().concurrency()).isEqualTo(4);
 		String[] warning = output.getAll().split("These have no counterpart", -1);
-		assertThat(rows).allSatisfy((row) -> assertThat(warning[row[1].equals("-") ? 1 : 0])
-			.contains("cluster." + row[0].split("=", 2)[0]));
+		assertThat(rows).isNotEmpty()
+			.allSatisfy((row) -> assertThat(warning[row[1].equals("-") ? 1 : 0])
+				.contains("cluster." + row[0].split("=", 2)[0]));
 	}
 
 	private static String variable(String name) {

@@ -295,6 +295,7 @@ class AuthorityTests {
 	}
 
 	private void forSeeds(Topology topology, int size, Runnable test) {
+		assertThat(SEEDS).as("authority.seeds").isPositive();
 		for (long seed = 0; seed < SEEDS; seed++) {
 			start(seed, topology, size, UnaryOperator.identity());
 			assertThatCode(test::run).as("seed %s", seed).doesNotThrowAnyException();

@@ -303,7 +303,7 @@ class MembershipProtocolTests {
 		cluster.node(0).start();
 		cluster.node(1).start();
 		cluster.runFor(5000);
-		assertThat(cluster.node(0).state().members())
+		assertThat(cluster.node(0).state().members()).isNotEmpty()
 			.allSatisfy((member) -> assertThat(member.status()).isEqualTo(MemberStatus.JOINING));
 		cluster.node(2).start();
 		cluster.runUntil("formed", 2000, cluster::agreedOnAll);

@@ -49,7 +49,9 @@ class RandomFaultTests {
 	@Test
 	void formsOneClusterAgainAfterRandomFaults() {
 		long first = Long.getLong("random-fault-from", 0);
-		for (long seed = first; seed < first + Long.getLong("random-fault-seeds", 150); seed++) {
+		long seeds = Long.getLong("random-fault-seeds", 150);
+		assertThat(seeds).as("random-fault-seeds").isPositive();
+		for (long seed = first; seed < first + seeds; seed++) {
 			Random random = new Random(seed);
 			SimulatedCluster cluster = create(Setup.of(seed, 3 + random.nextInt(8), 3, (settings) -> settings));
 			cluster.startAllWithin(500);

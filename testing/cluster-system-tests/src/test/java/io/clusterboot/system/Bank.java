@@ -54,6 +54,7 @@ final class Bank {
 			throws IOException {
 		this.name = name;
 		this.database = new Database(databaseUrl);
+		assertThat(perSecond).as("deposits per second").isPositive();
 		this.perSecond = perSecond;
 		this.sample = Math.min(100, perSecond);
 		Path file = Files.createDirectories(Path.of("target", "deposits")).resolve(name).toAbsolutePath();

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Checks the {@link Promises} of all features under faults, with seed nodes and with only
  * a database. One member is a {@link Bystander}, and each has a {@link BlockedListener}.
@@ -44,6 +46,7 @@ class HistoryIT {
 	void eachPromiseHoldsUnderRandomFaults() {
 		long seed = Long.getLong("history.seed", 1);
 		Duration length = Duration.ofSeconds(Integer.getInteger("history.seconds", 60));
+		assertThat(length).as("history.seconds").isPositive();
 		System.out.printf("Repeat these faults with -Dhistory.seed=%d%n", seed);
 		inEachTopology("random-" + seed, (deployment, promises) -> {
 			Nemesis nemesis = new Nemesis(deployment, promises, seed);
@@ -62,7 +65,7 @@ class HistoryIT {
 	 * on two cores.
 	 */
 	private static void inEachTopology(String name, BiConsumer<Deployment, Promises> faults) {
-		Assertions.assertAll(Stream.of(System.getProperty("history.topology", "seeds,database").split(","))
+		Assertions.assertAll(Stream.of(System.getProperty("history.topology", "seeds,database").split(",", -1))
 			.map((topology) -> Topology.valueOf(topology.toUpperCase(Locale.ROOT)))
 			.<Executable>map((topology) -> () -> {
 				try (Deployment deployment = new Deployment(name, topology, Integer.getInteger("history.replicas", 3),

@@ -143,6 +143,7 @@ class PartitionIT {
 	@Test
 	void aNodeThatRepeatedlyReceivesNothingDoesNotAffectOthers() {
 		int cycles = Integer.getInteger("flapper.cycles", 4);
+		assertThat(cycles).as("flapper.cycles").isPositive();
 		try (Network network = Network.create(5); Fleet fleet = fleet("flapper", network, 0, 1, 2)) {
 			fleet.startAndAgree();
 			String clusterId = fleet.node(0).report().orElseThrow().clusterId();

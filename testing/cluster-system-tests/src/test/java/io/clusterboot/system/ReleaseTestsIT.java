@@ -90,6 +90,7 @@ class ReleaseTestsIT {
 	@Test
 	void testsOfThePublicApiPass() throws Exception {
 		List<ReleasedTestClass> wanted = wanted();
+		assertThat(wanted).as("classes that match released.tests").isNotEmpty();
 		System.out.printf("Running %d of the release's %d test classes of the public API%n", wanted.size(),
 				classes.size());
 		Queue<String> results = new ConcurrentLinkedQueue<>();

@@ -7,6 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Tests nodes that start at the same time.
  */
@@ -22,6 +24,7 @@ class StartIT {
 	void tenNodesThatStartTogetherFormOneCluster() {
 		try (Fleet fleet = new Fleet(samples("ten", 10))) {
 			fleet.nodes().forEach((node) -> node.withSeeds(List.of(fleet.node(0))));
+			assertThat(ROUNDS).as("start.rounds").isPositive();
 			for (int round = 0; round < ROUNDS; round++) {
 				fleet.nodes().forEach(ClusterProcess::start);
 				agree(fleet);
@@ -36,6 +39,7 @@ class StartIT {
 		try (Fleet fleet = new Fleet(samples("again", 5))) {
 			fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes().subList(0, 3)));
 			fleet.startAndAgree();
+			assertThat(ROUNDS).as("start.rounds").isPositive();
 			for (int round = 0; round < ROUNDS; round++) {
 				fleet.nodes().forEach((node) -> node.signal("KILL"));
 				fleet.nodes().forEach(ClusterProcess::close);

@@ -96,6 +96,7 @@ class EntityDeadlineTests {
 		IntStream.range(0, Integer.getInteger("deadlines.backlog", 1000))
 			.forEach((id) -> this.table.ends.put("id-" + id, Instant.EPOCH));
 		int count = this.table.ends.size();
+		assertThat(count).as("deadlines.backlog").isPositive();
 		local().withPropertyValues("clusterboot.entities.queue-size=64KB", "clusterboot.entities.max-instances=100")
 			.run((context) -> {
 				await().atMost(Patience.LIMIT).until(this.table.ends::isEmpty);

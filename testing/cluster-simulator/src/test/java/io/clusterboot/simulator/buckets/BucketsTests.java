@@ -131,7 +131,8 @@ class BucketsTests {
 			this.cluster.network().cutBothWays(this.cluster.nodes(0, 2), this.cluster.nodes(2, 4));
 			startLoad();
 			this.cluster.runFor(40_000);
-			assertThat(this.buckets.admitted.values()).allMatch((count) -> count > CAPACITY && count <= 4 * CAPACITY);
+			assertThat(this.buckets.admitted.values()).isNotEmpty()
+				.allMatch((count) -> count > CAPACITY && count <= 4 * CAPACITY);
 			List<Integer> before = List.copyOf(this.buckets.admitted.values());
 			this.cluster.runFor(20_000);
 			assertThat(this.buckets.admitted.values()).containsExactlyElementsOf(before);
@@ -234,7 +235,7 @@ class BucketsTests {
 			// each bucket is empty now, whichever member becomes its owner
 			restart(this.cluster.nodes(3, 4), 0);
 			emptyAll();
-			assertThat(this.buckets.admitted.values()).allMatch((count) -> count <= 1);
+			assertThat(this.buckets.admitted.values()).isNotEmpty().allMatch((count) -> count <= 1);
 		});
 	}
 
@@ -278,7 +279,9 @@ class BucketsTests {
 	}
 
 	private void forSeeds(int count, LongConsumer test) {
-		for (long seed = 1; seed <= Integer.getInteger("buckets.seeds", count); seed++) {
+		int seeds = Integer.getInteger("buckets.seeds", count);
+		assertThat(seeds).as("buckets.seeds").isPositive();
+		for (long seed = 1; seed <= seeds; seed++) {
 			this.cluster = new SimulatedCluster(Setup.of(seed, 4, 3, UnaryOperator.identity()));
 			this.buckets = new BucketSimulation(this.cluster);
 			this.buckets.maxBytes = this.maxBytes;

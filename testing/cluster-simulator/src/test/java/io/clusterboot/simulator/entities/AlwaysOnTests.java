@@ -277,7 +277,9 @@ class AlwaysOnTests {
 
 	/** The last node starts late, so that the others must hand it shards. */
 	private void forSeeds(int count, int nodes, Consumer<EntitySimulation> setup, Runnable test) {
-		for (long seed = 1; seed <= Integer.getInteger("entities.seeds", count); seed++) {
+		int seeds = Integer.getInteger("entities.seeds", count);
+		assertThat(seeds).as("entities.seeds").isPositive();
+		for (long seed = 1; seed <= seeds; seed++) {
 			this.cluster = EntitiesTests.newCluster(seed, nodes);
 			this.entities = new EntitySimulation(this.cluster);
 			this.entities.calling = false;

@@ -85,6 +85,7 @@ class EntitiesTests {
 	void mostHostsLeaveAtOnceWithoutAFailedCall() {
 		forSeeds(1, Integer.getInteger("entities.hosts", 7), () -> {
 			List<SimulatedNode> leaving = this.cluster.nodes().subList(3, this.cluster.nodes().size());
+			assertThat(leaving).as("hosts that leave").isNotEmpty();
 			leaving.forEach(SimulatedNode::leave);
 			this.cluster.runUntil("left", 4000, () -> leaving.stream().noneMatch(SimulatedNode::isRunning));
 			assertThat(endedCalls()).isNotEmpty().allMatch((call) -> call.outcome instanceof Reply.Value);
@@ -144,7 +145,8 @@ class EntitiesTests {
 			assertThat(this.entities.running().stream().mapToInt((process) -> process.postponed).sum()).isEqualTo(2);
 			this.entities.calls.remove(blocked);
 			List<SimulatedCall> calls = endedCalls();
-			assertThat(calls).allMatch((call) -> call.outcome instanceof Reply.Value && call.millis < 1000 + QUICK_MS);
+			assertThat(calls).isNotEmpty()
+				.allMatch((call) -> call.outcome instanceof Reply.Value && call.millis < 1000 + QUICK_MS);
 			assertQuick(calls.stream().filter((call) -> Shards.of(call.id) != shard).toList());
 			this.entities.blocked.clear();
 			assertConverges();
@@ -316,7 +318,9 @@ class EntitiesTests {
 	}
 
 	private void forSeeds(int count, int nodes, Runnable test) {
-		for (long seed = 1; seed <= Integer.getInteger("entities.seeds", count); seed++) {
+		int seeds = Integer.getInteger("entities.seeds", count);
+		assertThat(seeds).as("entities.seeds").isPositive();
+		for (long seed = 1; seed <= seeds; seed++) {
 			this.cluster = newCluster(seed, nodes);
 			this.entities = new EntitySimulation(this.cluster);
 			try {

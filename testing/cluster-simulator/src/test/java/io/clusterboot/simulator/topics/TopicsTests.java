@@ -340,14 +340,16 @@ class TopicsTests {
 	}
 
 	private void forSeeds(int count, TopicLimits limits, LongConsumer test) {
-		for (long seed = 1; seed <= Integer.getInteger("topics.seeds", count); seed++) {
+		int seeds = Integer.getInteger("topics.seeds", count);
+		assertThat(seeds).as("topics.seeds").isPositive();
+		for (long seed = 1; seed <= seeds; seed++) {
 			this.cluster = new SimulatedCluster(Setup.of(seed, 4, 3, UnaryOperator.identity()));
 			this.topics = new TopicSimulation(this.cluster, limits);
 			this.configuration.accept(this.topics);
 			try {
 				this.cluster.nodes().forEach(this.topics::start);
 				this.cluster.runFor(8000 + seed * 171 % 1000);
-				assertThat(listeners()).allMatch(CheckingListener::isReady);
+				assertThat(listeners()).isNotEmpty().allMatch(CheckingListener::isReady);
 				test.accept(seed);
 			}
 			catch (AssertionError | RuntimeException ex) {

@@ -50,7 +50,7 @@ class SpringEquivalenceTests {
 
 	@Test
 	void anExpressionIsFrequentIfItsHoursEqualThoseOfHourly() {
-		for (int i = 0; i < Integer.getInteger("schedules.count", 500); i++) {
+		for (int i = 0; i < count(); i++) {
 			SpringCron cron = new SpringCron(randomExpression());
 			String[] fields = cron.toString().split("\\s+", -1);
 			boolean frequent = fields[1].matches(".*[*/-].*") || fields[2].matches("(\\*|0/).*")
@@ -62,7 +62,7 @@ class SpringEquivalenceTests {
 
 	@Test
 	void aFrequentExpressionIsDueAsInAZoneWithAFixedOffset() {
-		for (int i = 0; i < Integer.getInteger("schedules.count", 500); i++) {
+		for (int i = 0; i < count(); i++) {
 			SpringCron cron = new SpringCron(randomExpression());
 			ZoneOffset zone = ZoneOffset.ofTotalSeconds(900 * this.random.nextInt(-48, 56));
 			Instant now = Instant.ofEpochMilli(this.random.nextLong(1_700_000_000_000L, 2_000_000_000_000L));
@@ -71,6 +71,12 @@ class SpringEquivalenceTests {
 				.as("%s after %s, seed %d", cron, now, this.seed)
 				.isEqualTo((next != null) ? next.toInstant() : null);
 		}
+	}
+
+	private static int count() {
+		int count = Integer.getInteger("schedules.count", 500);
+		assertThat(count).as("schedules.count").isPositive();
+		return count;
 	}
 
 	private String randomExpression() {
