@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import io.clusterboot.simulator.run.Result;
 import io.clusterboot.simulator.run.Simulation;
@@ -23,7 +24,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Dsimulator.scale=100 -Dsimulator.first-seed=1000000}. The message of a failure
  * contains the command that reproduces it.
  */
-@Tag("slow")
 class BudgetedSeedsTests {
 
 	/** The factor for the number of seeds. */
@@ -31,29 +31,25 @@ class BudgetedSeedsTests {
 
 	private static final long FIRST = Long.getLong("simulator.first-seed", 1);
 
-	/** If set, only the eighth of the seeds runs whose turn it is. */
-	private static final Integer TURN = Integer.getInteger("simulator.turn");
-
 	private static final long MINUTE = 60_000;
 
-	/** Every hundredth seed runs twice to verify that runs are deterministic. */
+	/** Every hundredth seed, from the first, runs twice to verify determinism. */
 	private static final int REPEAT_INTERVAL = 100;
 
 	@Test
+	@Tag("slow")
 	void invariantsHoldAndClustersRecoverWithRandomFaults() throws Exception {
-		List<Run> runs = new ArrayList<>();
-		// start with the longest runs to keep all processors busy
-		runs.addAll(runs("crash-ten", 1, 1000, 0));
-		runs.addAll(runs("random", 20, 100, MINUTE / 2));
-		runs.addAll(runs("random", 208, 0, 10 * MINUTE));
-		runs.addAll(runs("random-liveness", 136, 0, 10 * MINUTE));
-		runs.addAll(runs("random-seedless", 72, 4, 10 * MINUTE));
-		runs.addAll(runs("random-succession", 100, 0, 5 * MINUTE));
-		runs.addAll(runs("random-overload", 24, 0, 3 * MINUTE));
-		assertThat(failures(runs)).isEmpty();
+		assertThat(failures(randomFaults().flatMap((runs) -> runs.stream().limit(eighthOf(runs))).toList())).isEmpty();
 	}
 
 	@Test
+	@Tag("long")
+	void invariantsHoldAndClustersRecoverWithTheRemainingSeeds() throws Exception {
+		assertThat(failures(randomFaults().flatMap((runs) -> runs.stream().skip(eighthOf(runs))).toList())).isEmpty();
+	}
+
+	@Test
+	@Tag("slow")
 	void nodesThatRestartTogetherFormOneCluster() throws Exception {
 		List<Run> runs = new ArrayList<>(runs("all-restart", 20, 3, 0));
 		runs.addAll(runs("all-restart", 20, 10, 0));
@@ -61,6 +57,7 @@ class BudgetedSeedsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void onlyOneSideOfASplitActs() throws Exception {
 		List<Run> runs = new ArrayList<>(runs("split-60-40", 5, 10, 0));
 		runs.addAll(runs("split-50-50", 5, 10, 0));
@@ -68,15 +65,28 @@ class BudgetedSeedsTests {
 		assertThat(failures(runs)).isEmpty();
 	}
 
+	/** The longest runs come first, to keep all processors busy. */
+	private static Stream<List<Run>> randomFaults() {
+		return Stream.of(runs("crash-ten", 1, 1000, 0), runs("random", 20, 100, MINUTE / 2),
+				runs("random", 208, 0, 10 * MINUTE), runs("random-liveness", 136, 0, 10 * MINUTE),
+				runs("random-seedless", 72, 4, 10 * MINUTE), runs("random-succession", 100, 0, 5 * MINUTE),
+				runs("random-overload", 24, 0, 3 * MINUTE));
+	}
+
+	/** Rounds up, so that no scenario is left out. */
+	private static int eighthOf(List<Run> runs) {
+		return (runs.size() + 7) / 8;
+	}
+
 	private static List<Run> runs(String name, int count, int nodes, long millis) {
 		Scenario scenario = Scenarios.find(name).orElseThrow();
 		return LongStream.range(FIRST, FIRST + (long) count * SCALE)
-			.filter((seed) -> TURN == null || seed % 8 == TURN % 8)
 			.mapToObj((seed) -> new Run(scenario, seed, nodes, millis))
 			.toList();
 	}
 
 	private static List<String> failures(List<Run> runs) throws Exception {
+		assertThat(runs).as("runs with simulator.scale=%d", SCALE).isNotEmpty();
 		List<String> failures = new ArrayList<>();
 		ExecutorService processors = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
 		try {
@@ -106,7 +116,7 @@ class BudgetedSeedsTests {
 			Result result = Simulation.run(schedule, this.seed);
 			List<String> failures = new ArrayList<>();
 			result.violations().forEach((violation) -> failures.add(violation + ": " + command()));
-			if (this.nodes == 0 && this.seed % REPEAT_INTERVAL == 0
+			if (this.nodes == 0 && (this.seed - FIRST) % REPEAT_INTERVAL == 0
 					&& !Simulation.run(schedule, this.seed).hash().equals(result.hash())) {
 				failures.add("not deterministic: " + command());
 			}

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
 
 import io.clusterboot.ClusterId;
 import io.clusterboot.Evidence;
@@ -21,7 +20,6 @@ import io.clusterboot.simulator.cluster.SimulatedNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -209,14 +207,8 @@ class MembershipProtocolTests {
 		assertThat(cluster.nodes()).allSatisfy((node) -> assertThat(this.recorder.ends(node)).isEmpty());
 	}
 
-	/** In CI, one of them runs in each turn. */
-	static LongStream seedsOfThreeSides() {
-		Integer turn = Integer.getInteger("simulator.turn");
-		return LongStream.of(2, 4, 6).filter((seed) -> turn == null || seed % 3 == turn % 3);
-	}
-
 	@ParameterizedTest
-	@MethodSource("seedsOfThreeSides")
+	@ValueSource(longs = { 2, 4, 6 })
 	@Tag("long")
 	void noneOfThreeSidesOfALargeClusterActs(long seed) {
 		SimulatedCluster cluster = formed(seed, 100);
