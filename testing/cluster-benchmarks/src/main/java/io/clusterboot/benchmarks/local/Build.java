@@ -26,7 +26,7 @@ public final class Build {
 	public static String scaleCubeClassPath(Path directory) throws IOException {
 		if (!Files.isDirectory(scaleCubeLibraries())) {
 			throw new IOException("The libraries of ScaleCube are missing in " + scaleCubeLibraries()
-					+ ". Build them with mvn package -DskipTests -pl cluster-benchmarks -am");
+					+ ". Build them with mvn package -DskipTests -pl testing/cluster-benchmarks -am");
 		}
 		// an archive of classes needs a jar
 		Path jar = directory.resolve("scalecube-node.jar");
