@@ -157,5 +157,21 @@
 				</dependency>
 			</dependencies>
 		</profile>
+		<profile>
+			<!-- It brings older parts of gRPC than the starter does, like the libraries of Google Cloud. -->
+			<id>mixed</id>
+			<activation>
+				<file>
+					<exists>${basedir}/src/mixed</exists>
+				</file>
+			</activation>
+			<dependencies>
+				<dependency>
+					<groupId>io.grpc</groupId>
+					<artifactId>grpc-netty-shaded</artifactId>
+					<version>1.76.0</version>
+				</dependency>
+			</dependencies>
+		</profile>
 	</profiles>
 </project>
