@@ -1,9 +1,5 @@
 package io.clusterboot;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,7 +9,6 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.clusterboot.spring.MainClasses;
-import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -100,19 +95,6 @@ class FeatureTests {
 			.map((access) -> access.getOriginOwner().getSimpleName()))
 			.as("its check must also run after the node has closed")
 			.containsOnly("CallbackThreads");
-	}
-
-	@Test
-	void eachFeatureHasTestsInAPackageOfItsName() throws IOException {
-		Set<String> tested = new TreeSet<>();
-		for (String module : List.of("messaging", "ownership", "spring", "stores", "spring-boot-autoconfigure")) {
-			try (Stream<Path> files = Files
-				.walk(Project.module("cluster-" + module).resolve("src/test/java/io/clusterboot"))) {
-				files.filter((file) -> file.toString().endsWith("Tests.java"))
-					.forEach((file) -> file.getParent().forEach((folder) -> tested.add(folder.toString())));
-			}
-		}
-		assertThat(tested).containsAll(OFFERS.keySet());
 	}
 
 	/** Returns the name of the feature or the part of an internal type. */

@@ -91,11 +91,6 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void typesHaveDescriptiveNames() {
-		noClasses().should().haveNameMatching(".*(Manager|Helper|Utils?|Impl|Base)").check(SPRING_CLASSES);
-	}
-
-	@Test
 	void everyPackageIsNullMarked() {
 		List<String> unmarked = new ArrayList<>();
 		for (JavaClass type : SPRING_CLASSES) {

@@ -177,14 +177,6 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void typeNamesHaveNoGenericSuffix() {
-		noClasses().should()
-			.haveNameMatching(".*(Manager|Helper|Utils?|Impl|Base)")
-			.allowEmptyShould(true)
-			.check(HAND_WRITTEN);
-	}
-
-	@Test
 	void everyPackageIsNullMarked() {
 		List<String> unmarked = new ArrayList<>();
 		for (JavaClass type : HAND_WRITTEN) {

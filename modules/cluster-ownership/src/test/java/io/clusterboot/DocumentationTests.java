@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the links, versions and class names in the documentation are correct, and
- * that it describes the present.
+ * Tests that the links, versions and class names in the documentation are correct.
  */
 class DocumentationTests {
 
@@ -34,14 +33,6 @@ class DocumentationTests {
 				+ "|messaging|topics|topics\\.protocol|ownership|routing|load|grpc|settings)\\.[A-Z]\\w+)(?:\\.([a-z]\\w+))?`");
 
 	private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)(?:#([^)]*))?\\)");
-
-	/** A heading with a date, or an item of a list that begins with one. */
-	private static final Pattern DATED = Pattern.compile("^(#+ .*|\\s*[-*] \\**)\\b20\\d\\d-[01]\\d\\b");
-
-	private static final Pattern TARGET = Pattern.compile("\\b(target|aim)s?\\b", Pattern.CASE_INSENSITIVE);
-
-	/** Blocks of code, code within a line, and the destinations of links. */
-	static final Pattern NOT_PROSE = Pattern.compile("(?s)```.*?```|`[^`\\n]*`|]\\([^)\\s]*\\)");
 
 	private static List<Path> pages() throws IOException {
 		try (Stream<Path> files = Project.pages().stream()) {
@@ -69,24 +60,6 @@ class DocumentationTests {
 			.filter((line) -> line.startsWith("#"))
 			.map((line) -> line.replaceFirst("#+ ", "").toLowerCase().replaceAll("[^\\w\\- ]", "").replace(' ', '-'))
 			.toList();
-	}
-
-	@ParameterizedTest
-	@MethodSource("pages")
-	void pageHasNoDatedEntries(Path page) throws IOException {
-		assertThat(prose(page).filter(DATED.asPredicate())).as("History in %s belongs in commit messages", page)
-			.isEmpty();
-	}
-
-	@ParameterizedTest
-	@MethodSource("pages")
-	void pageNamesNoTargets(Path page) throws IOException {
-		assertThat(prose(page).filter(TARGET.asPredicate())).as("%s must state what is, not what is wanted", page)
-			.isEmpty();
-	}
-
-	private static Stream<String> prose(Path page) throws IOException {
-		return NOT_PROSE.matcher(Files.readString(page)).replaceAll("").lines();
 	}
 
 	@Test

@@ -3,7 +3,6 @@ package io.clusterboot.sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +25,7 @@ class ReadmeTests {
 
 	private static final Pattern CODE = Pattern.compile("```(java|xml|yaml)\n");
 
-	private static final Pattern LINK = Pattern.compile("\\]\\(((?!http)[^)#]+)\\)");
+	private static final Pattern UNTESTED_JAVA = Pattern.compile("(?<!-->\n)```java\n.*");
 
 	private final String readme = read(ROOT.resolve("README.md"));
 
@@ -46,17 +45,20 @@ class ReadmeTests {
 	}
 
 	@Test
+	void eachExampleInJavaNamesItsSource() {
+		assertThat(Project.pages()).filteredOn((page) -> !page.startsWith(Project.ROOT.resolve("docs/internals")))
+			.isNotEmpty()
+			.allSatisfy((page) -> assertThat(UNTESTED_JAVA.matcher(read(page)).results().map(MatchResult::group))
+				.as("examples without <!-- tested: path --> in %s", page)
+				.isEmpty());
+	}
+
+	@Test
 	void readmeNamesTheCurrentVersion() {
 		Matcher matcher = Pattern.compile("<version>([^<]+)</version>").matcher(this.readme);
 		assertThat(matcher.find()).isTrue();
 		assertThat(read(ROOT.resolve("pom.xml")))
 			.contains("<artifactId>cluster-parent</artifactId>\n\t<version>%s</version>".formatted(matcher.group(1)));
-	}
-
-	@Test
-	void linksOfTheReadmeExist() {
-		List<String> links = LINK.matcher(this.readme).results().map((result) -> result.group(1)).toList();
-		assertThat(links).isNotEmpty().allSatisfy((link) -> assertThat(ROOT.resolve(link)).exists());
 	}
 
 	private static void assertIsInItsSource(MatchResult snippet) {
