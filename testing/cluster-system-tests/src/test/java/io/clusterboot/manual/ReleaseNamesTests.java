@@ -1,4 +1,4 @@
-package io.clusterboot;
+package io.clusterboot.manual;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ReleaseNamesTests {
 
-	private static final Path ROOT = Path.of("../..");
+	private static final Path ROOT = Project.ROOT;
 
 	private static final Path VERSIONS = ROOT.resolve("docs/reference/versions.md");
 

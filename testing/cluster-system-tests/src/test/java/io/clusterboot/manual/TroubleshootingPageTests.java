@@ -1,4 +1,4 @@
-package io.clusterboot;
+package io.clusterboot.manual;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class TroubleshootingPageTests {
 
-	private static final Path ROOT = Path.of("..");
+	private static final Path ROOT = Project.ROOT;
 
 	private static final Path PAGE = ROOT.resolve("docs/reference/troubleshooting.md");
 

@@ -1,4 +1,4 @@
-package io.clusterboot;
+package io.clusterboot.manual;
 
 import java.io.IOException;
 import java.lang.reflect.Member;
@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class DocumentationTests {
 
-	private static final Path ROOT = Path.of("../..");
+	private static final Path ROOT = Project.ROOT;
 
 	private static final ClassLoader LOADER = DocumentationTests.class.getClassLoader();
 

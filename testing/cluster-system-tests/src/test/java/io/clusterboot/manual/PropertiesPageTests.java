@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure;
+package io.clusterboot.manual;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -24,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class PropertiesPageTests {
 
-	private static final Path REFERENCE = Path.of("..", "docs", "reference");
+	private static final Path REFERENCE = Project.ROOT.resolve("docs/reference");
 
 	private static final Path PAGE = REFERENCE.resolve("properties.md");
 
@@ -62,7 +63,7 @@ class PropertiesPageTests {
 	private static final Pattern ROW = Pattern
 		.compile("(?m)^\\| `(clusterboot\\.[\\w.-]+)` \\| (?:`([^`]+)`|none|by size) \\|");
 
-	private final Map<String, JsonNode> metadata = ConfigurationMetadata.read();
+	private final Map<String, JsonNode> metadata = PropertyMetadata.read();
 
 	@Test
 	void pageListsThePropertiesOfTheMetadata() throws IOException {
@@ -78,7 +79,7 @@ class PropertiesPageTests {
 		Files.writeString(ACTUAL, actual);
 		assertThat(actual)
 			.as("The properties have changed. Update their page and commit it:\n\n"
-					+ "    cp cluster-spring-boot-autoconfigure/target/properties.md docs/reference/properties.md\n")
+					+ "    cp testing/cluster-system-tests/target/properties.md docs/reference/properties.md\n")
 			.isEqualTo(Files.readString(PAGE));
 	}
 

@@ -1,4 +1,4 @@
-package io.clusterboot;
+package io.clusterboot.manual;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LibrariesPageTests {
 
-	private static final Path ROOT = Path.of("..");
+	private static final Path ROOT = Project.ROOT;
 
 	private static final List<String> MODULES = List.of("cluster-core", "cluster-messaging", "cluster-ownership",
 			"cluster-spring", "cluster-stores", "cluster-spring-boot-autoconfigure", "cluster-spring-boot-test");
@@ -53,6 +53,7 @@ class LibrariesPageTests {
 	void classesAndTestsOfThePageExist() throws IOException {
 		List<String> known = new ArrayList<>(OF_LIBRARIES);
 		known.addAll(OF_SPRING);
+		known.add(getClass().getSimpleName());
 		sources("src").forEach((source) -> known.add(className(source)));
 		assertThat(namesInThePage()).filteredOn((name) -> !known.contains(name)).isEmpty();
 	}

@@ -1,4 +1,4 @@
-package io.clusterboot;
+package io.clusterboot.manual;
 
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
@@ -15,9 +15,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.clusterboot.ClusterEvent;
 import io.clusterboot.routing.RoutingStrategy;
-import io.clusterboot.spring.autoconfigure.ConfigurationMetadata;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterDescriptor;
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,10 +28,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class MembershipPagesTests {
 
-	private static final Path DOCS = Path.of("..", "docs");
+	private static final Path DOCS = Project.ROOT.resolve("docs");
 
 	/** {@code PublicApiTests} keeps this file equal to the public types. */
-	private static final Path PUBLIC_API = Path.of("public-api.txt");
+	private static final Path PUBLIC_API = Project.module("cluster-spring-boot-autoconfigure")
+		.resolve("public-api.txt");
 
 	private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
@@ -94,7 +96,7 @@ class MembershipPagesTests {
 
 	@Test
 	void ourNamesOnThePageForAkkaExist() throws IOException {
-		Set<String> known = new HashSet<>(ConfigurationMetadata.read().keySet());
+		Set<String> known = new HashSet<>(PropertyMetadata.read().keySet());
 		known.addAll(publicTypesAndMethods());
 		known.addAll(rows("reference/routers.md", "Properties").keySet());
 		Stream.of(RoutingStrategy.values())

@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure;
+package io.clusterboot.manual;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class UpgradingPageTests {
 
-	private static final Path PAGE = Path.of("..", "docs", "reference", "upgrading-older.md");
+	private static final Path PAGE = Project.ROOT.resolve("docs/reference/upgrading-older.md");
 
 	private static final String ROUTER = "clusterboot.routers.<name>.";
 
@@ -32,7 +33,7 @@ class UpgradingPageTests {
 
 	@Test
 	void propertiesExist() throws IOException {
-		Set<String> properties = ConfigurationMetadata.read().keySet();
+		Set<String> properties = PropertyMetadata.read().keySet();
 		assertThat(presentNames("Properties", "clusterboot\\.[^`=]+")).hasSizeGreaterThan(5).allSatisfy((name) -> {
 			if (name.startsWith(ROUTER)) {
 				assertRouterHas(name.substring(ROUTER.length()));

@@ -1,4 +1,4 @@
-package io.clusterboot.sample;
+package io.clusterboot.manual;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ReadmeTests {
 
-	private static final Path ROOT = Path.of("..");
+	private static final Path ROOT = Project.ROOT;
 
 	private static final Pattern SNIPPET = Pattern.compile("<!-- tested: (\\S+) -->\n```\\w+\n(.*?)```",
 			Pattern.DOTALL);

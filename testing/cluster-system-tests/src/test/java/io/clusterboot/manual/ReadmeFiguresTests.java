@@ -1,4 +1,4 @@
-package io.clusterboot.sample;
+package io.clusterboot.manual;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ReadmeFiguresTests {
 
-	private static final Path ROOT = Path.of("..");
+	private static final Path ROOT = Project.ROOT;
 
 	private static final String TOPOLOGIES = "docs/concepts/guarantees.md#by-topology";
 
