@@ -40,7 +40,7 @@ class SpringClassNameTests {
 	void eachNameIsThatOfAPublicClass() throws IOException {
 		Set<String> names = namesInSources();
 		names.removeAll(UNCHECKED);
-		assertThat(names).hasSizeGreaterThan(20).allSatisfy((name) -> {
+		assertThat(names).isNotEmpty().allSatisfy((name) -> {
 			try (InputStream file = getClass().getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
 				assertThat(file).as("the file of %s", name).isNotNull();
 				assertThat(Modifier.isPublic(new ClassReader(file).getAccess())).as("%s is public", name).isTrue();

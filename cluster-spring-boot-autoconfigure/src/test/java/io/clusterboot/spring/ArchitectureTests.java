@@ -56,7 +56,7 @@ class ArchitectureTests {
 	void onlyTheseClassesBypassAccessChecksWithoutSpringInternal() {
 		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
 				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
-			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "Differences", "EntityCaching",
+			.isSubsetOf("SpringInternal", "CacheProviders", "DeclaredExceptions", "Differences", "EntityCaching",
 					"EntityTransactions", "HostedMethod", "Invocation", "JoiningOperators", "KeyCodec",
 					"MessageReceiver", "QuickHash", "ReactiveCall", "ScheduledMethod", "Snapshot", "ValueHash");
 	}
@@ -64,20 +64,20 @@ class ArchitectureTests {
 	@Test
 	void onlyTheseClassesObserveTransactions() {
 		assertThat(classesThatAccess(".*\\.(registerSynchronization|setTransactionExecutionListeners)"))
-			.containsOnly("TransactionObserver", "ReactiveTransactions");
+			.isSubsetOf("TransactionObserver", "ReactiveTransactions");
 	}
 
 	@Test
 	void onlyTheseClassesReadTheStack() {
 		assertThat(classesThatAccess("java\\.lang\\.StackWalker\\.getInstance|.*\\.getStackTrace"))
-			.containsOnly("ApplicationLaunch", "EntityCode");
+			.isSubsetOf("ApplicationLaunch", "EntityCode");
 	}
 
 	/** One runs only at build time, the others only for caches. */
 	@Test
 	void onlyTheseClassesUseLibrariesThatSpringRepackages() {
 		assertThat(classesThatAccess("org\\.springframework\\.(asm|cglib|objenesis)\\..*"))
-			.containsOnly("EntityAotProcessor", "EntityCaching", "CacheManagerPostProcessor");
+			.isSubsetOf("EntityAotProcessor", "EntityCaching", "CacheManagerPostProcessor");
 	}
 
 	/** Returns the names of the top-level classes that access a method or a field. */

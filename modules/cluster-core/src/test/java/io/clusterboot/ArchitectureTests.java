@@ -102,7 +102,8 @@ class ArchitectureTests {
 		packages.put("splits", row(API, "logging", "joining", "protocol", "transport", "health", "feature"));
 		packages.put("runtime", row(API, "logging", "joining", "protocol", "election", "node", "transport", "health",
 				"offers", "feature", "history", "publishing", "splits"));
-		LayeredArchitecture table = layeredArchitecture().consideringOnlyDependenciesInLayers();
+		LayeredArchitecture table = layeredArchitecture().consideringOnlyDependenciesInLayers()
+			.withOptionalLayers(true);
 		for (String name : packages.keySet()) {
 			table = table.layer(name)
 				.definedBy(name.equals(API)

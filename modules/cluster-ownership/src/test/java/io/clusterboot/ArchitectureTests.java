@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,9 +45,14 @@ class ArchitectureTests {
 							"internal.secret", "internal.sharing", "internal.topics", "internal.transport",
 							"internal.transport.grpc", "messaging", "ownership", "topics")));
 
-	private static final JavaClasses CLASSES = new ClassFileImporter()
-		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-		.importPackages(USES.keySet().stream().map(ArchitectureTests::inFull).toList());
+	private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
+
+	private static Stream<String> packages() {
+		return CLASSES.stream()
+			.map((type) -> type.getPackageName().replace("io.clusterboot.", ""))
+			.filter((name) -> !name.endsWith(".v1"))
+			.distinct();
+	}
 
 	private static String inFull(String name) {
 		return "io.clusterboot." + name;
@@ -56,7 +60,8 @@ class ArchitectureTests {
 
 	@Test
 	void packagesUseOnlyTheirAllowedPackages() {
-		USES.forEach((name, used) -> {
+		assertThat(packages()).isNotEmpty().allSatisfy((name) -> {
+			List<String> used = USES.getOrDefault(name, List.of());
 			String[] allowed = Stream
 				.concat(Stream.of("io.clusterboot", "io.clusterboot.settings", "io.clusterboot.internal",
 						"io.clusterboot.internal.logging", "io.clusterboot.internal.feature",

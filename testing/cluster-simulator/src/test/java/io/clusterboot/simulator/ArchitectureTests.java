@@ -26,6 +26,8 @@ class ArchitectureTests {
 	@Test
 	void packagesDependOnlyOnLowerPackages() {
 		layeredArchitecture().consideringOnlyDependenciesInLayers()
+			.withOptionalLayers(true)
+			.ensureAllClassesAreContainedInArchitecture()
 			.layer("cluster")
 			.definedBy(ROOT + "cluster..")
 			.layer("invariant")

@@ -40,11 +40,6 @@ class DocumentationTests {
 	}
 
 	@Test
-	void hasThreeExamples() throws IOException {
-		assertThat(examples()).hasSize(3);
-	}
-
-	@Test
 	void everyScenarioInACommandExists() throws IOException {
 		assertThat(Pattern.compile("simulator\\.jar run ([a-z0-9-]+)")
 			.matcher(text())

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.reflect.Member;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -87,21 +88,29 @@ class DocumentationTests {
 	}
 
 	@Test
+	void modulesInTheMapExist() throws IOException {
+		String page = Files.readString(ROOT.resolve("docs/internals/architecture.md"));
+		assertThat(Pattern.compile("(?m)^\\| `(cluster-[a-z-]+)`").matcher(page).results()).isNotEmpty()
+			.allSatisfy((row) -> assertThat(Project.module(row.group(1)).resolve("pom.xml")).exists());
+	}
+
+	@Test
 	void classesAndMembersNamedInTheInternalsPagesExist() throws IOException {
-		for (String name : List.of("architecture.md", "protocol.md", "messaging.md", "topics.md", "wire.md",
-				"decisions.md")) {
-			String text = Files.readString(ROOT.resolve("docs/internals").resolve(name));
-			List<MatchResult> types = TYPE.matcher(text).results().toList();
-			assertThat(types).isNotEmpty().allSatisfy((type) -> {
-				Class<?> found = find(type.group(1));
-				if (type.group(2) != null) {
-					assertThat(Stream.<Member>concat(Stream.of(found.getDeclaredMethods()),
-							Stream.of(found.getDeclaredFields())))
-						.extracting(Member::getName)
-						.contains(type.group(2));
-				}
-			});
+		List<MatchResult> types = new ArrayList<>();
+		for (Path page : Project.pages()) {
+			if (page.startsWith(ROOT.resolve("docs/internals"))) {
+				TYPE.matcher(Files.readString(page)).results().forEach(types::add);
+			}
 		}
+		assertThat(types).isNotEmpty().allSatisfy((type) -> {
+			Class<?> found = find(type.group(1));
+			if (type.group(2) != null) {
+				assertThat(Stream.<Member>concat(Stream.of(found.getDeclaredMethods()),
+						Stream.of(found.getDeclaredFields())))
+					.extracting(Member::getName)
+					.contains(type.group(2));
+			}
+		});
 	}
 
 	/** Finds an internal class or, if it does not exist, a public one. */

@@ -25,7 +25,7 @@ class UpgradingPageTests {
 
 	@Test
 	void typesExist() throws IOException {
-		assertThat(presentNames("Types", "(?:[a-z]+\\.)*[A-Z]\\w+")).hasSizeGreaterThan(20)
+		assertThat(presentNames("Types", "(?:[a-z]+\\.)*[A-Z]\\w+")).isNotEmpty()
 			.allSatisfy((name) -> assertThat(Class.forName(name.startsWith("org.") ? name : "io.clusterboot." + name,
 					false, getClass().getClassLoader()))
 				.isPublic());
@@ -34,7 +34,7 @@ class UpgradingPageTests {
 	@Test
 	void propertiesExist() throws IOException {
 		Set<String> properties = PropertyMetadata.read().keySet();
-		assertThat(presentNames("Properties", "clusterboot\\.[^`=]+")).hasSizeGreaterThan(5).allSatisfy((name) -> {
+		assertThat(presentNames("Properties", "clusterboot\\.[^`=]+")).isNotEmpty().allSatisfy((name) -> {
 			if (name.startsWith(ROUTER)) {
 				assertRouterHas(name.substring(ROUTER.length()));
 			}

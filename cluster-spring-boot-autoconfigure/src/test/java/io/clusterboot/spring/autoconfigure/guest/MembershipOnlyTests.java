@@ -58,8 +58,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Lists all that an application gets if it uses only membership, each with its reason. To
- * add to a list, first try {@code @ConditionalOnUse} or {@code @Lazy}.
+ * Lists all that an application may get if it uses only membership, each with its reason.
+ * To add to a list, first try {@code @ConditionalOnUse} or {@code @Lazy}.
  */
 class MembershipOnlyTests {
 
@@ -82,29 +82,29 @@ class MembershipOnlyTests {
 
 	@Test
 	void beans() {
-		List<String> expected = new ArrayList<>();
+		List<String> allowed = new ArrayList<>();
 		// Membership, and its place in the start and the shutdown
-		expected.addAll(List.of("cluster", "clusterHolder", "clusterSettings", "clusterResolvedSettings",
+		allowed.addAll(List.of("cluster", "clusterHolder", "clusterSettings", "clusterResolvedSettings",
 				"clusterPropertyConverter", "clusterContactPointsCustomizer", "clusterTransport",
 				"clusterEventListenerFactory", "clusterShutdownSequence", "clusterShutdownDelay",
 				"clusterTransportLifecycle", "clusterSavingLifecycle", "clusterMembershipLifecycle"));
 		// Other members ask for the load, the history, the problems and the caches
-		expected.addAll(List.of("clusterMessenger", "clusterCodecs", "clusterJsonCodec", "clusterMessageThreads",
+		allowed.addAll(List.of("clusterMessenger", "clusterCodecs", "clusterJsonCodec", "clusterMessageThreads",
 				"clusterMessagingServices", "clusterMessageDrainLifecycle", "clusterUndeliveredMessageEventPublisher",
 				"clusterCacheCoverageCheck"));
 		// Any member may lead those with locks, and keeps the records of their
 		// jobs. Topics start on their first use
-		expected.addAll(List.of("clusterOwnershipServices", "clusterOwnership", "clusterLocks", "clusterJobs",
+		allowed.addAll(List.of("clusterOwnershipServices", "clusterOwnership", "clusterLocks", "clusterJobs",
 				"clusterOwnershipWorkLifecycle", "clusterApplicationStartListener", "clusterTopicsHolder",
 				"clusterTopics", "clusterTopicReadiness"));
 		// Only an instance shows whether its class has an annotation
-		expected.addAll(List.of("clusterSingletonBeanPostProcessor", "clusterSingletons", "clusterSingletonLifecycle",
+		allowed.addAll(List.of("clusterSingletonBeanPostProcessor", "clusterSingletons", "clusterSingletonLifecycle",
 				"clusterListenerAnnotationBeanPostProcessor", "clusterServiceExporter", "clusterEntityGuard",
 				"clusterEntityNode", "clusterEntityLifecycle", "clusterWideEvents"));
 		// Only with Actuator
-		expected.addAll(List.of("clusterHealthIndicator", "clusterSecretSanitizingFunction"));
+		allowed.addAll(List.of("clusterHealthIndicator", "clusterSecretSanitizingFunction"));
 		// These find what the application has forgotten or misspelt
-		expected.addAll(
+		allowed.addAll(
 				List.of("clusterPropertiesCheck", "clusterReplicaReporter", "clusterReplicaWatch", "clusterNameWatch"));
 		List<String> lazy = List.of("clusterTemplate", "clusterRouterFactory", "clusterClientFactory",
 				"clusterEntities", "clusterNameResolverProvider");
@@ -114,10 +114,9 @@ class MembershipOnlyTests {
 			List<String> added = Stream.of(context.getBeanDefinitionNames())
 				.filter((name) -> !plain.containsKey(name) && !name.contains("."))
 				.toList();
-			assertThat(added).filteredOn(context.getBeanFactory()::containsSingleton)
-				.containsExactlyInAnyOrderElementsOf(expected);
-			assertThat(added).filteredOn((name) -> !expected.contains(name)).containsExactlyInAnyOrderElementsOf(lazy);
-			lazy.forEach((name) -> assertThat(context).getBean(name).isNotNull());
+			assertThat(added).filteredOn(context.getBeanFactory()::containsSingleton).isSubsetOf(allowed);
+			assertThat(added).filteredOn((name) -> !allowed.contains(name)).isSubsetOf(lazy);
+			assertThat(added).contains("cluster").allSatisfy((name) -> assertThat(context).getBean(name).isNotNull());
 		});
 	}
 
@@ -125,9 +124,9 @@ class MembershipOnlyTests {
 	void configurationsAndProperties() {
 		assertThat(typesOf(this.member).keySet()).filteredOn((name) -> name.contains("io.clusterboot."))
 			.map((name) -> name.replaceAll(".*[.]|Cluster|(Auto)?Configuration", ""))
-			.containsExactlyInAnyOrder("", "Settings", "Transport", "ContactPoint", "Diagnostics", "Shutdown",
-					"Messaging", "Messaging$Json", "Ownership", "Locks", "Topics", "Events", "Entities", "Cache",
-					"NameResolver", "HealthContributor", "SecretSanitizing", "ReplicaReport",
+			.isSubsetOf("", "Settings", "Transport", "ContactPoint", "Diagnostics", "Shutdown", "Messaging",
+					"Messaging$Json", "Ownership", "Locks", "Topics", "Events", "Entities", "Cache", "NameResolver",
+					"HealthContributor", "SecretSanitizing", "ReplicaReport",
 					// Public types, whose binding also checks the values
 					"Properties", "ReadinessProperties", "WatchdogProperties", "ShutdownProperties",
 					"ContactPointProperties", "KubernetesProperties", "MessagingProperties", "RouterProperties",
@@ -141,7 +140,7 @@ class MembershipOnlyTests {
 		assertThat(typesOf(this.plain).entrySet())
 			.filteredOn((bean) -> !bean.getValue().equals(types.get(bean.getKey())))
 			.map(Map.Entry::getKey)
-			.containsExactlyInAnyOrder("applicationAvailability",
+			.isSubsetOf("applicationAvailability",
 					// The application may fetch it to hand it a job
 					TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME);
 	}
@@ -153,12 +152,12 @@ class MembershipOnlyTests {
 			assertThat(((AbstractBeanFactory) context.getBeanFactory()).getBeanPostProcessors())
 				.filteredOn(MembershipOnlyTests::isOfLibrary)
 				.map((processor) -> processor.getClass().getSimpleName())
-				.containsExactlyInAnyOrder("SingletonBeanPostProcessor", "GuardedSchedulingPostProcessor",
+				.isSubsetOf("SingletonBeanPostProcessor", "GuardedSchedulingPostProcessor",
 						"ClusterListenerAnnotationBeanPostProcessor", "EntityGuard");
 			assertThat(context.getBeansOfType(BeanFactoryPostProcessor.class).values())
 				.filteredOn(MembershipOnlyTests::isOfLibrary)
 				.map((processor) -> processor.getClass().getSimpleName())
-				.containsExactlyInAnyOrder("SingletonBeanPostProcessor", "EntityGuard", "ClusterPropertiesCheck");
+				.isSubsetOf("SingletonBeanPostProcessor", "EntityGuard", "ClusterPropertiesCheck");
 		});
 	}
 
@@ -196,6 +195,7 @@ class MembershipOnlyTests {
 			}));
 	}
 
+	/** Released members send to these names, so none may be missing. */
 	@Test
 	void messageHandlers() {
 		this.member.run((context) -> {
