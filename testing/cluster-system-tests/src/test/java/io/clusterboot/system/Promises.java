@@ -143,7 +143,7 @@ final class Promises {
 		System.out.printf("measured: %s: %s sales, %d deadlines%n", this.deployment, Sales.check(this.database),
 				expired);
 		this.quotas.assertExact(nodes());
-		this.quotas.audit(this.deployment.freezes());
+		this.quotas.audit();
 		assertThat(expired).as("deadlines").isPositive();
 		assertThat(this.bank.journal().deposits()).map(Deposit::outcome).contains(Deposit.Outcome.ROLLED_BACK);
 		assertAll(() -> this.bank.audit(nodes()), this::assertCallsEndInTime);

@@ -4,6 +4,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
 import io.github.bucket4j.BucketConfiguration;
@@ -28,6 +33,12 @@ class Quota {
 	static final String JOURNAL = "quota.journal";
 
 	static final int CAPACITY = 1000;
+
+	/** The step in which rate limits count the silence of a member. */
+	static final Duration TICK = Duration.ofMillis(50);
+
+	/** Far beyond the limit. A request that never ends must get a record too. */
+	private static final int MAX_TICKS = 200;
 
 	private static final BucketConfiguration DAILY = BucketConfiguration.builder()
 		.addLimit((limit) -> limit.capacity(CAPACITY).refillIntervally(CAPACITY, Duration.ofDays(1)))
@@ -55,11 +66,34 @@ class Quota {
 		Workload.startThread("quota", () -> {
 			while (true) {
 				Instant start = Instant.now();
-				boolean admitted = this.buckets.getProxy(UUID.randomUUID().toString(), () -> BRIEF).tryConsume(1);
-				this.journal.append(start + " " + Instant.now() + " " + admitted);
+				FutureTask<Boolean> request = new FutureTask<>(
+						() -> this.buckets.getProxy(UUID.randomUUID().toString(), () -> BRIEF).tryConsume(1));
+				Workload.startThread("quota-request", request);
+				String result = await(request);
+				this.journal.append(start + " " + Instant.now() + " " + result);
 				LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
 			}
 		});
+	}
+
+	/**
+	 * Returns the ticks for which a request has waited, and its outcome. A pause of this
+	 * process is one tick, however long it is.
+	 */
+	static String await(Future<Boolean> request) {
+		int ticks = 0;
+		while (ticks < MAX_TICKS) {
+			try {
+				return ticks + (request.get(TICK.toMillis(), TimeUnit.MILLISECONDS) ? " admitted" : " refused");
+			}
+			catch (TimeoutException ex) {
+				ticks++;
+			}
+			catch (ExecutionException | InterruptedException ex) {
+				return ticks + " " + ex.toString().replaceAll("\\R", " ");
+			}
+		}
+		return ticks + " unanswered";
 	}
 
 	@GetMapping("/quotas/{key}/{requests}/{tokens}")

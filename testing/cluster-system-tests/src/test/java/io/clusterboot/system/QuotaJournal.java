@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -12,7 +11,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-import io.clusterboot.system.History.Freeze;
 import org.junit.jupiter.api.function.Executable;
 import tools.jackson.databind.JsonNode;
 
@@ -36,6 +34,10 @@ final class QuotaJournal {
 		this.file = Files.writeString(directory.resolve(name), "");
 		replicas.forEach(
 				(node) -> node.with("--clusterboot.bucket4j.enabled=true", "--" + Quota.JOURNAL + "=" + this.file));
+	}
+
+	Path file() {
+		return this.file;
 	}
 
 	/** Sends five times the capacity to one bucket, from all replicas at once. */
@@ -80,25 +82,23 @@ final class QuotaJournal {
 		return admitted.get();
 	}
 
-	/** No request with a new key was refused, or waited unless it was frozen. */
-	void audit(List<Freeze> freezes) {
-		Duration longest = Duration.ZERO;
+	/**
+	 * No request with a new key was refused, or waited too long. The rule bounds the wait
+	 * for other members, and counts it in ticks of the process that waits. So does this
+	 * check, because no rule bounds the time for which a process itself stands still, as
+	 * in a freeze or an overload.
+	 */
+	void audit() {
+		int ticks = 0;
 		List<String> lines = new AppendedLines(this.file).read().toList();
 		for (String line : lines) {
-			String[] fields = line.split(" ", -1);
-			Instant start = Instant.parse(fields[1]);
-			Instant end = Instant.parse(fields[2]);
-			assertThat(fields[3]).as("%s is admitted", line).isEqualTo("true");
-			boolean frozen = freezes.stream()
-				.anyMatch((freeze) -> freeze.process() == Long.parseLong(fields[0]) && freeze.end().isAfter(start)
-						&& freeze.start().isBefore(end));
-			if (!frozen && Duration.between(start, end).compareTo(longest) > 0) {
-				longest = Duration.between(start, end);
-			}
+			String[] fields = line.split(" ", 5);
+			assertThat(fields[4]).as("outcome of %s", line).isEqualTo("admitted");
+			ticks = Math.max(ticks, Integer.parseInt(fields[3]));
 		}
 		assertThat(lines).as("requests to rate limits").hasSizeGreaterThan(50);
-		Fleet.assertWithin(this.name + ": longest of " + lines.size() + " requests to rate limits", longest,
-				MAX_WAIT.plus(Fleet.ALLOWANCE));
+		Fleet.assertWithin(this.name + ": longest wait of " + lines.size() + " requests to rate limits",
+				Quota.TICK.multipliedBy(ticks), MAX_WAIT.plus(Fleet.ALLOWANCE));
 	}
 
 }
