@@ -14,8 +14,10 @@ import java.util.stream.Collectors;
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
 import io.clusterboot.DeputyLeaseStore.Reading;
+import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.Bootstrap;
@@ -64,6 +66,9 @@ final class Outsiders {
 	/** The addresses that lead to a node that advertises another one. */
 	private final Map<NodeAddress, NodeAddress> aliases = DatabaseProof.bounded();
 
+	/** The members that have joined after this node. */
+	private final Map<NodeId, Join> joins = new HashMap<>();
+
 	private final Collection<NodeAddress> seeds;
 
 	private Set<NodeAddress> inside = Set.of();
@@ -88,11 +93,6 @@ final class Outsiders {
 	private long losses;
 
 	private boolean late;
-
-	/** Since when the nodes were outside whose first messages are on their way. */
-	private long awaitedSince;
-
-	private long awaitedUntil = Validity.NEVER;
 
 	Outsiders(Collection<NodeAddress> seeds) {
 		this.seeds = seeds;
@@ -235,9 +235,10 @@ final class Outsiders {
 					.isPresent();
 			});
 		named.stream().filter((address) -> !this.inside.contains(address)).forEach((address) -> track(address, now));
+		noteJoins(earlier, state, now);
 		this.outsiders.forEach((address, node) -> {
 			if (this.inside.contains(address) && node.unheard) {
-				onJoined(node, now);
+				onJoined(state.member(address).map(Member::id).orElse(state.self()), node, now);
 			}
 		});
 		this.outsiders.keySet().removeAll(this.inside);
@@ -261,19 +262,29 @@ final class Outsiders {
 					&& now - entry.getValue().since > MERGE_MS);
 	}
 
+	/** A node may start and join between two lookups, so that it is never tracked. */
+	private void noteJoins(ClusterState earlier, ClusterState state, long now) {
+		this.joins.keySet().removeIf((id) -> state.member(id).isEmpty());
+		if (earlier.selfMember().isPresent()) {
+			state.members()
+				.stream()
+				.filter((member) -> earlier.member(member.id()).isEmpty())
+				.forEach((member) -> this.joins.put(member.id(), new Join(now, now)));
+		}
+	}
+
 	/**
-	 * Topics answer for the messages of a node only from its join on. After a quick join,
-	 * the earlier ones still arrive in time. Those of a new node that was slower arrive
-	 * too, so it only counts as outside until then.
+	 * Topics answer for the messages of a node only from its join on. The earlier ones
+	 * still arrive after a quick join, or while a new node retains them, so the node only
+	 * counts as outside until then.
 	 */
-	private void onJoined(Outsider node, long now) {
+	private void onJoined(NodeId id, Outsider node, long now) {
 		long outsideMs = now - node.outsideSince;
 		if (outsideMs >= ((node.origin == Origin.NEW) ? Math.max(RETAINED_MS, this.quickJoinMs) : this.quickJoinMs)) {
 			this.losses++;
 		}
-		else if (outsideMs >= this.quickJoinMs) {
-			this.awaitedSince = Math.min(node.outsideSince, (now < this.awaitedUntil) ? this.awaitedSince : now);
-			this.awaitedUntil = now + this.quickJoinMs;
+		else {
+			this.joins.put(id, new Join(node.outsideSince, now));
 		}
 	}
 
@@ -346,7 +357,20 @@ final class Outsiders {
 			.stream()
 			.filter((node) -> node.verdict != Verdict.ENDED)
 			.mapToLong((node) -> node.outsideSince)
-			.reduce((now < this.awaitedUntil) ? this.awaitedSince : now, Math::min);
+			.reduce(now, Math::min);
+	}
+
+	/**
+	 * The same, but a new member counts as outside until its first messages have arrived.
+	 * No time is sure to suffice for that, because a process that starts is busy.
+	 * @param receivedAsOf the time as of which the messages of all members have arrived
+	 */
+	long wholeAsOf(long now, long receivedAsOf) {
+		return this.joins.values()
+			.stream()
+			.filter((join) -> join.at() >= receivedAsOf)
+			.mapToLong(Join::outsideSince)
+			.reduce(wholeAsOf(now), Math::min);
 	}
 
 	/** Returns whether no address is tracked, so that time changes nothing. */
@@ -605,6 +629,9 @@ final class Outsiders {
 			return this.lastSign != Validity.NEVER || !address.isLoopback();
 		}
 
+	}
+
+	private record Join(long outsideSince, long at) {
 	}
 
 }

@@ -244,9 +244,18 @@ public final class SplitWatch {
 	}
 
 	/** Returns for how long a node may have been running outside this group. */
-	public synchronized Duration outsiderAge() {
+	public Duration outsiderAge() {
+		return outsiderAge(() -> Duration.ZERO);
+	}
+
+	/**
+	 * The same, but a new member counts until its first messages have arrived.
+	 * @param lag how long ago the messages of all members had arrived. It is read after
+	 * the clock, so that a pause in between proves no arrival
+	 */
+	public synchronized Duration outsiderAge(Supplier<Duration> lag) {
 		long now = update();
-		long asOf = (this.rival != null) ? this.startedAt : this.outsiders.wholeAsOf(now);
+		long asOf = (this.rival != null) ? this.startedAt : this.outsiders.wholeAsOf(now, now - lag.get().toMillis());
 		return Duration.ofMillis(now - asOf + (this.looksUp ? lookupIntervalMs() + LOOKUP_MS : 0));
 	}
 

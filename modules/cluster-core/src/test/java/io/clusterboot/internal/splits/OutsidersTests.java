@@ -74,9 +74,9 @@ class OutsidersTests {
 	void aNodeThatTakesSecondsToJoinIsNoLossAndCountsUntilItsMessagesHaveArrived() {
 		row("a", 0);
 		pass(ALONE, 5000);
-		pass(TOGETHER, 0);
-		assertDoubt();
-		pass(TOGETHER, 1000);
+		pass(TOGETHER, 2000);
+		assertThat(this.outsiders.wholeAsOf(this.now, 5000)).isZero();
+		assertThat(this.outsiders.wholeAsOf(this.now, 5001)).isEqualTo(this.now);
 		assertWhole();
 		assertThat(this.outsiders.losses()).isZero();
 	}

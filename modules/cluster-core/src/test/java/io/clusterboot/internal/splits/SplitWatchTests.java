@@ -109,6 +109,29 @@ class SplitWatchTests {
 		assertThat(problemsWith("10.0.0.1:1", "10.0.0.2:1")).isEmpty();
 	}
 
+	/** The node runs from time 0. A lookup finds it at 1000, unless it has joined. */
+	@ParameterizedTest
+	@ValueSource(longs = { 900, 1500, 2500 })
+	void aNewMemberCountsAsOutsideUntilTheMessagesFromBeforeItsJoinHaveArrived(long joinedAt) {
+		leadWithVoters();
+		this.watch.detectWithin(Duration.ofSeconds(3));
+		Duration usual = this.watch.outsiderAge();
+		if (joinedAt > 1000) {
+			this.clock.set(1000);
+			this.watch.onLookup(List.of(), List.of(new Entry("a", OTHER, 0, Duration.ofSeconds(1), true)), 1000, true);
+		}
+		this.clock.set(joinedAt);
+		this.state = this.state.toBuilder()
+			.view(this.state.view() + 1)
+			.members(List.of(Member.builder(SELF).build(), Member.builder(new NodeId(OTHER, 1)).build()))
+			.build();
+		assertThat(this.watch.isWhole()).isTrue();
+		long now = this.clock.addAndGet(2500);
+		assertThat(this.watch.outsiderAge(() -> Duration.ofMillis(2501))).isGreaterThan(Duration.ofMillis(now));
+		assertThat(this.watch.outsiderAge(() -> Duration.ofMillis(2499))).isEqualTo(usual);
+		assertThat(this.watch.losses()).isZero();
+	}
+
 	private void leadWithVoters(NodeAddress... seeds) {
 		List<Voter> voters = Stream.of(seeds)
 			.map((seed) -> new Voter(seed, Voter.State.VOTES_HERE, null, null))

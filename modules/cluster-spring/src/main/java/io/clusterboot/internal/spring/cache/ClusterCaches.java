@@ -322,7 +322,9 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 			return this.createdNanos;
 		}
 		long now = System.nanoTime();
-		return now - Math.max(now - receivedAsOfNanos(), split.outsiderAge().toNanos());
+		long received = receivedAsOfNanos();
+		Duration outside = split.outsiderAge(() -> Duration.ofNanos(System.nanoTime() - received));
+		return now - Math.max(now - received, outside.toNanos());
 	}
 
 	/** The evictions of a node that was outside the group arrive late, or never. */
