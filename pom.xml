@@ -63,6 +63,7 @@
 
 		<!-- The tags of the tests that Surefire and Failsafe leave out: see CONTRIBUTING.md. -->
 		<excludedGroups>slow,long</excludedGroups>
+		<groups-or-no-tag>${groups}</groups-or-no-tag>
 		<!-- A test without a tag should take up to 3 s. This limit only ends one that hangs. It is above that of Patience, whose failure tells more. -->
 		<test.time-limit>5m</test.time-limit>
 		<!-- A plain build prints the totals and the failures. Tests with a tag, and those that -Dtest names, print their measurements and seeds. -->
@@ -252,6 +253,7 @@
 					<version>3.5.6</version>
 					<configuration>
 						<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+						<groups>${groups-or-no-tag}</groups>
 						<skipITs>${packing.skip}</skipITs>
 						<trimStackTrace>false</trimStackTrace>
 					</configuration>
@@ -358,6 +360,8 @@
 			</modules>
 			<properties>
 				<groups>slow</groups>
+				<!-- For the modules and the plugin that a plain build leaves out. Their tests without a tag would never run. -->
+				<groups-or-no-tag>${groups} | !(slow | long)</groups-or-no-tag>
 				<excludedGroups>long</excludedGroups>
 				<packing.skip>false</packing.skip>
 				<test.time-limit>1d</test.time-limit>

@@ -114,6 +114,13 @@
 	<build>
 		<finalName>benchmarks</finalName>
 		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<groups>${groups-or-no-tag}</groups>
+				</configuration>
+			</plugin>
 			<!-- The manifest lists the libraries in lib/, because several commands start processes with the same class path. -->
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>

@@ -56,4 +56,16 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<build>
+		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<groups>${groups-or-no-tag}</groups>
+				</configuration>
+			</plugin>
+		</plugins>
+	</build>
 </project>
