@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.List;
 
 import io.clusterboot.system.Deployment.Topology;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,24 +33,30 @@ class WitnessOutageIT {
 
 	private static final String ENTITY_CALL = "/balances/0/1";
 
+	@AutoClose
+	private static Deployment three;
+
+	@BeforeAll
+	static void create() throws Exception {
+		three = new Deployment("three", Topology.WITNESS, 3);
+	}
+
 	@Test
 	void workContinuesWithoutTheDatabase() {
-		Concurrently.run(List.of(WitnessOutageIT::threeReplicas, WitnessOutageIT::oneReplica));
+		Concurrently.run(List.of(() -> threeReplicas(three), WitnessOutageIT::oneReplica));
 	}
 
 	@Test
 	void workResumesAfterSeveralFailuresAtOnce() {
-		Concurrently.run(List.of(WitnessOutageIT::failuresWithoutTheDatabase, WitnessOutageIT::allCrash));
+		Concurrently.run(List.of(() -> failuresWithoutTheDatabase(three), WitnessOutageIT::allCrash));
 	}
 
-	private static void threeReplicas() throws Exception {
-		try (Deployment deployment = new Deployment("three", Topology.WITNESS, 3)) {
-			Outage outage = new Outage(deployment);
-			outage.unnoticed("the database is away for 20 s", deployment::stopDatabase, DATABASE_OUTAGE);
-			outage.unnoticed("all pools are exhausted for 30 s", deployment::exhaustPools, POOL_OUTAGE);
-			outage.unnoticed("the leader loses the database for 45 s",
-					() -> deployment.cutFromDatabase(deployment.leader()), Duration.ofSeconds(45));
-		}
+	private static void threeReplicas(Deployment deployment) {
+		Outage outage = new Outage(deployment);
+		outage.unnoticed("the database is away for 20 s", deployment::stopDatabase, DATABASE_OUTAGE);
+		outage.unnoticed("all pools are exhausted for 30 s", deployment::exhaustPools, POOL_OUTAGE);
+		outage.unnoticed("the leader loses the database for 45 s",
+				() -> deployment.cutFromDatabase(deployment.leader()), Duration.ofSeconds(45));
 	}
 
 	private static void oneReplica() throws Exception {
@@ -68,12 +76,10 @@ class WitnessOutageIT {
 		}
 	}
 
-	private static void failuresWithoutTheDatabase() throws Exception {
-		try (Deployment deployment = new Deployment("double", Topology.WITNESS, 3)) {
-			Outage outage = new Outage(deployment);
-			killWithoutTheDatabase(deployment, outage, "a deputy", deployment.follower());
-			killWithoutTheDatabase(deployment, outage, "the leader", deployment.leader());
-		}
+	private static void failuresWithoutTheDatabase(Deployment deployment) {
+		Outage outage = new Outage(deployment);
+		killWithoutTheDatabase(deployment, outage, "a deputy", deployment.follower());
+		killWithoutTheDatabase(deployment, outage, "the leader", deployment.leader());
 	}
 
 	private static void killWithoutTheDatabase(Deployment deployment, Outage outage, String role,
