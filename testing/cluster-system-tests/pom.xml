@@ -14,7 +14,7 @@
 
 	<properties>
 		<japicmp.version>0.27.0</japicmp.version>
-		<processes.forkCount>0.5C</processes.forkCount>
+		<processes.forkCount>3</processes.forkCount>
 	</properties>
 
 	<dependencies>
@@ -136,8 +136,8 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-failsafe-plugin</artifactId>
 				<configuration>
-					<!-- A class keeps two cores busy while its processes start, which would break the limits of time in another one. -->
-					<forkCount>${processes.forkCount}</forkCount>
+					<!-- The same order on each machine, in which the long classes happen to start early. -->
+					<runOrder>reversealphabetical</runOrder>
 					<classesDirectory>${project.build.outputDirectory}</classesDirectory>
 					<excludes>
 						<!-- They need the released build. .ci/released makes it and names them. -->
@@ -145,6 +145,28 @@
 						<exclude>**/ReleaseTestsIT.java</exclude>
 					</excludes>
 				</configuration>
+				<executions>
+					<execution>
+						<!-- Most classes wait for timers, so they run side by side. -->
+						<id>default</id>
+						<configuration>
+							<forkCount>${processes.forkCount}</forkCount>
+							<excludedGroups>alone,${excludedGroups}</excludedGroups>
+						</configuration>
+					</execution>
+					<execution>
+						<id>alone</id>
+						<goals>
+							<goal>integration-test</goal>
+							<goal>verify</goal>
+						</goals>
+						<configuration>
+							<forkCount>1</forkCount>
+							<excludedGroups>!alone,${excludedGroups}</excludedGroups>
+							<summaryFile>${project.build.directory}/failsafe-reports/alone-summary.xml</summaryFile>
+						</configuration>
+					</execution>
+				</executions>
 			</plugin>
 		</plugins>
 	</build>
@@ -153,6 +175,9 @@
 		<profile>
 			<!-- Only this profile compiles Kotlin and downloads the tracing agents. -->
 			<id>slow</id>
+			<properties>
+				<forkCount>2</forkCount>
+			</properties>
 			<dependencies>
 				<dependency>
 					<groupId>io.clusterboot</groupId>

@@ -34,6 +34,7 @@ import static org.awaitility.Awaitility.await;
  * rules lasts four seconds.
  */
 @Tag("slow")
+@Tag("alone")
 class AlertsIT {
 
 	private static final Path MONITORING = Path.of("../../deploy/monitoring");

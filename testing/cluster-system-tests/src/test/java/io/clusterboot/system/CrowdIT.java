@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests clusters in which a member observes only some of the others.
  */
 @Tag("long")
+@Tag("alone")
 class CrowdIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);

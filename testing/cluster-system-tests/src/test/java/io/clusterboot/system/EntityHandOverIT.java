@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the calls that are due meanwhile.
  */
 @Tag("long")
+@Tag("alone")
 class EntityHandOverIT {
 
 	private static final int DEPOSITS_PER_SECOND = Integer.getInteger("accounts.rate", 500);

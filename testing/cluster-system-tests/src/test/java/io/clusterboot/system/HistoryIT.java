@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * CONTRIBUTING.md lists the system properties.
  */
 @Tag("network")
+@Tag("alone")
 class HistoryIT {
 
 	@Test

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests nodes that start at the same time.
  */
 @Tag("slow")
+@Tag("alone")
 class StartIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(120);

@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * publish and subscribe all the time. {@link HistoryIT} has the faults.
  */
 @Tag("long")
+@Tag("alone")
 class TopicIT {
 
 	private static final Duration TIMEOUT = Deployment.TIMEOUT;
