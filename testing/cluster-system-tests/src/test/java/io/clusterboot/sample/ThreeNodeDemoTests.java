@@ -42,7 +42,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests the three nodes of the demo, and their page in a browser.
  */
-@Tag("long")
+@Tag("slow")
 class ThreeNodeDemoTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that a reachable member can be called, or that the caller reports why not.
  */
-@Tag("long")
+@Tag("slow")
 @Tag("network")
 class CallableIT {
 

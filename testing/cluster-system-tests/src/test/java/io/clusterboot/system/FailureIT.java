@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests what the other members notice when a node is killed, frozen or terminated. Every
  * test starts with five members that agree.
  */
-@Tag("long")
+@Tag("slow")
 class FailureIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

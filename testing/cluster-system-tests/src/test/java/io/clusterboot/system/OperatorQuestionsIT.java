@@ -55,7 +55,7 @@ import static org.awaitility.Awaitility.await;
  * Provokes the questions of an operator, and asks the endpoint, the dashboard and
  * clusterctl.
  */
-@Tag("long")
+@Tag("slow")
 class OperatorQuestionsIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

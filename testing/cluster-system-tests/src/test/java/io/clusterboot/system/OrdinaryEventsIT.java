@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * deployments. Healthy nodes must stay ready, there must be no second primary group, and
  * no operator has to intervene.
  */
-@Tag("long")
+@Tag("slow")
 class OrdinaryEventsIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -141,6 +141,7 @@ class OrdinaryEventsIT {
 	}
 
 	@Test
+	@Tag("long")
 	void fourKeepTheirLeaderWhenEightNewcomersCrashAtOnce() {
 		// The newcomers have lower ports, so they are preferred as leaders.
 		List<ClusterProcess> newcomers = ClusterProcess.samples("newcomer", 8);

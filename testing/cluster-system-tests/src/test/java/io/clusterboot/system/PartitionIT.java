@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests members whose network fails and recovers.
  */
 @Tag("network")
-@Tag("long")
+@Tag("slow")
 class PartitionIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests a process that pauses, as in a long garbage collection or on a suspended machine.
  * Every test starts with five members that agree.
  */
-@Tag("long")
+@Tag("slow")
 class PauseIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

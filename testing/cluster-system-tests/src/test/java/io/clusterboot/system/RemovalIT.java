@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests each value of {@code clusterboot.on-removed}, with healthy nodes that an operator
  * declares DOWN.
  */
-@Tag("long")
+@Tag("slow")
 class RemovalIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

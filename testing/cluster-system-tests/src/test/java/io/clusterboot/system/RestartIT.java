@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests a killed node that starts again at the same address, and that another member
  * serves its quotes meanwhile.
  */
-@Tag("long")
+@Tag("slow")
 class RestartIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -61,7 +61,7 @@ import static org.mockito.BDDMockito.given;
 @SpringBootTest(classes = { SampleApplication.class, ClusterPageTests.Fake.class },
 		webEnvironment = WebEnvironment.RANDOM_PORT, properties = "clusterboot.enabled=false")
 @DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
-@Tag("long")
+@Tag("slow")
 class ClusterPageTests {
 
 	@RegisterExtension

@@ -46,7 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 		properties = { "clusterboot.port=0", "clusterboot.host=127.0.0.1", "clusterboot.seed-nodes=",
 				"spring.test.metrics.export=true" })
 @DirtiesContext
-@Tag("long")
+@Tag("slow")
 class EntityPageTests {
 
 	@RegisterExtension

@@ -51,7 +51,7 @@ import static org.awaitility.Awaitility.await;
 		properties = { "clusterboot.enabled=false", "management.endpoint.cluster.access=unrestricted" })
 @MockitoBean(types = TrafficController.class)
 @DirtiesContext
-@Tag("long")
+@Tag("slow")
 class JobPageTests {
 
 	private static final Instant LAST_NIGHT = Instant.parse("2026-01-30T02:00:00Z");
