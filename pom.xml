@@ -61,7 +61,7 @@
 		<nullaway.version>0.12.12</nullaway.version>
 		<protoc.version>4.36.2</protoc.version>
 
-		<!-- The tags of the tests that Surefire and Failsafe leave out: see CONTRIBUTING.md. -->
+		<!-- The tags of the tests that Surefire and Failsafe leave out: see docs/internals/testing.md. -->
 		<excludedGroups>slow,long</excludedGroups>
 		<groups-or-no-tag>${groups}</groups-or-no-tag>
 		<!-- A test without a tag should take up to 3 s. This limit only ends one that hangs. It is above that of Patience, whose failure tells more. -->

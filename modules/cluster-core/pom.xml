@@ -13,7 +13,7 @@
 	<description>The membership engine; knows no Spring</description>
 
 	<properties>
-		<!-- For each fuzz test; CONTRIBUTING.md tells how to run them for longer. -->
+		<!-- For each fuzz test; docs/internals/wire.md tells how to run them for longer. -->
 		<fuzz.duration>5s</fuzz.duration>
 		<fuzz.jvm>${argLine}</fuzz.jvm>
 		<!-- Many tests wait for timeouts. -->

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Checks the {@link Promises} of all features under faults, with seed nodes and with only
  * a database. One member is a {@link Bystander}, and each has a {@link BlockedListener}.
- * CONTRIBUTING.md lists the system properties.
+ * docs/internals/testing.md lists the system properties.
  */
 @Tag("network")
 @Tag("alone")

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Fuzz tests for {@link CallCodec} with arbitrary requests and responses: see
- * CONTRIBUTING.md.
+ * docs/internals/wire.md.
  */
 @Tag("long")
 class CallFuzzTests {

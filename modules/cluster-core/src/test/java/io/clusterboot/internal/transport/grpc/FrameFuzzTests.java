@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Fuzz tests for {@link FrameCodec} with arbitrary frames: see CONTRIBUTING.md.
+ * Fuzz tests for {@link FrameCodec} with arbitrary frames: see docs/internals/wire.md.
  */
 @Tag("long")
 class FrameFuzzTests {

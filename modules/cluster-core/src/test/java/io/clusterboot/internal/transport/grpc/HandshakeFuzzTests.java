@@ -17,8 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Fuzz tests in which unknown nodes and faulty members send arbitrary messages to a real
- * node: see CONTRIBUTING.md. The node throws no exception, only members change its state,
- * and all messages that it sends can be decoded.
+ * node: see docs/internals/wire.md. The node throws no exception, only members change its
+ * state, and all messages that it sends can be decoded.
  */
 @Tag("long")
 class HandshakeFuzzTests {

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Fuzz tests for {@link MessageBatchDecoder} with arbitrary batches: see CONTRIBUTING.md.
+ * Fuzz tests for {@link MessageBatchDecoder} with arbitrary batches: see
+ * docs/internals/wire.md.
  */
 @Tag("long")
 class MessageBatchFuzzTests {
