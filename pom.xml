@@ -43,6 +43,7 @@
 		<hash4j.version>0.31.0</hash4j.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
 		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
+		<spring-cloud-gateway.version>5.0.5</spring-cloud-gateway.version>
 		<okhttp.version>5.3.2</okhttp.version>
 		<picocli.version>4.7.7</picocli.version>
 		<resilience4j.version>2.4.0</resilience4j.version>
@@ -568,6 +569,7 @@
 			<properties>
 				<spring-boot.version>4.2.1</spring-boot.version>
 				<spring-cloud-commons.version>5.1.1</spring-cloud-commons.version>
+				<spring-cloud-gateway.version>5.1.1</spring-cloud-gateway.version>
 			</properties>
 		</profile>
 		<profile>

@@ -12,10 +12,6 @@
 	<name>Gateway Tests</name>
 	<description>Tests that start Spring Cloud Gateway, whose auto-configuration would take over the applications of other tests</description>
 
-	<properties>
-		<spring-cloud-gateway.version>5.0.5</spring-cloud-gateway.version>
-	</properties>
-
 	<dependencies>
 		<dependency>
 			<groupId>io.clusterboot</groupId>
