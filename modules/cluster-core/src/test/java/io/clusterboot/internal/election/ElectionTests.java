@@ -325,6 +325,16 @@ class ElectionTests {
 	}
 
 	@Test
+	void aSlowAnswerDoesNotExtendTheVoteOfTheWitness() {
+		candidate(Some.group(QuorumMode.WITNESS, 1, 1, 2));
+		this.member.unreachable(Some.nodes(2));
+		this.election.tick(1500);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)), 3000);
+		assertThat(hasMajorityWithOwnVote(11_499)).isTrue();
+		assertThat(hasMajorityWithOwnVote(11_500)).as("ten seconds after the request").isFalse();
+	}
+
+	@Test
 	void theWitnessIsReleasedWhenItIsNoLongerNeeded() {
 		candidate(Some.group(QuorumMode.WITNESS, 1, 1, 2));
 		this.member.unreachable(Some.nodes(2));
