@@ -243,6 +243,17 @@ class RoutingStrategyTests {
 		assertShared(on, strategy, 1, 2, 3);
 	}
 
+	@ParameterizedTest
+	@EnumSource(mode = Mode.EXCLUDE, names = { "BROADCAST", "CONSISTENT_HASH" })
+	void aChangeOfAnotherMemberDoesNotProlongASlowStart(RoutingStrategy strategy) {
+		RouterFixture on = returned(strategy);
+		on.time.pass(SLOW_START.minusMillis(1));
+		on.members.reachable(2, false);
+		on.time.pass(Duration.ofMillis(1));
+		on.tell(MANY);
+		assertShared(on, strategy, 1, 3);
+	}
+
 	private static RouterFixture returned(RoutingStrategy strategy) {
 		RouterFixture on = new RouterFixture(strategy);
 		on.members.up(1, 2, 3).reachable(3, false);
