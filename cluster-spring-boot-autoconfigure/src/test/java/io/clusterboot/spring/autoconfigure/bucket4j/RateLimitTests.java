@@ -54,6 +54,7 @@ class RateLimitTests {
 	void manyEmptyBucketsStayEmptyThroughARollingUpdate() {
 		ApplicationContext first = this.members.start();
 		int keys = Integer.getInteger("buckets.keys", 10_000);
+		assertThat(keys).as("buckets.keys").isPositive();
 		assertThat(IntStream.range(0, keys)).allMatch((key) -> bucket(first, "key" + key, 5).tryConsume(5));
 		this.members.start();
 		for (int replaced = 0; replaced < 2; replaced++) {
