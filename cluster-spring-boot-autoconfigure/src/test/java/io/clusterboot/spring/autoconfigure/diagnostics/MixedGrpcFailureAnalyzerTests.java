@@ -6,7 +6,9 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
+import org.springframework.core.annotation.AnnotationAwareOrderComparator;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 import org.springframework.core.io.support.SpringFactoriesLoader.FailureHandler;
 
@@ -80,10 +83,14 @@ class MixedGrpcFailureAnalyzerTests {
 
 	@Test
 	void precedesTheAnalysisOfAnyMissingMethod() {
-		assertThat(SpringFactoriesLoader.forDefaultResourceLocation()
-			.load(FailureAnalyzer.class, FailureHandler.logging(LogFactory.getLog(getClass()))))
-			.map((analyzer) -> analyzer.getClass().getSimpleName())
-			.containsSubsequence("MixedGrpcFailureAnalyzer", "NoSuchMethodFailureAnalyzer");
+		Map<String, FailureAnalyzer> analyzers = new HashMap<>();
+		SpringFactoriesLoader.forDefaultResourceLocation()
+			.load(FailureAnalyzer.class, FailureHandler.logging(LogFactory.getLog(getClass())))
+			.forEach((analyzer) -> analyzers.put(analyzer.getClass().getSimpleName(), analyzer));
+		assertThat(analyzers).containsKey("NoSuchMethodFailureAnalyzer");
+		assertThat(AnnotationAwareOrderComparator.INSTANCE.compare(analyzers.get("MixedGrpcFailureAnalyzer"),
+				analyzers.get("NoSuchMethodFailureAnalyzer")))
+			.isNegative();
 	}
 
 	private FailureAnalysis analyze(Throwable error, List<String> parts) throws IOException {
