@@ -12,8 +12,8 @@
 	<description>Spring Boot auto-configuration for membership in a cluster and messages between members</description>
 
 	<properties>
-		<!-- Many tests wait for elections and leases. -->
-		<forkCount>2</forkCount>
+		<!-- Many tests wait for elections and leases, so a class uses half a core on average. -->
+		<forkCount>3</forkCount>
 	</properties>
 
 	<dependencies>
@@ -378,14 +378,4 @@
 			</plugin>
 		</plugins>
 	</build>
-
-	<profiles>
-		<profile>
-			<id>slow</id>
-			<properties>
-				<!-- A slow class uses half a core on average. -->
-				<forkCount>3</forkCount>
-			</properties>
-		</profile>
-	</profiles>
 </project>

@@ -17,7 +17,7 @@
 		<fuzz.duration>5s</fuzz.duration>
 		<fuzz.jvm>${argLine}</fuzz.jvm>
 		<!-- Many tests wait for timeouts. -->
-		<forkCount>2</forkCount>
+		<forkCount>3</forkCount>
 	</properties>
 
 	<dependencies>
@@ -172,6 +172,7 @@
 							</includes>
 							<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
 							<argLine>${fuzz.jvm}</argLine>
+							<forkCount>2</forkCount>
 							<reuseForks>false</reuseForks>
 							<redirectTestOutputToFile>true</redirectTestOutputToFile>
 							<environmentVariables>

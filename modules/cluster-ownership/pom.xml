@@ -14,7 +14,7 @@
 
 	<properties>
 		<!-- Many tests wait for timeouts. -->
-		<forkCount>2</forkCount>
+		<forkCount>3</forkCount>
 	</properties>
 
 	<dependencies>
