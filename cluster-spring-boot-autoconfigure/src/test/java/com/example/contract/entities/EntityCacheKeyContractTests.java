@@ -14,6 +14,7 @@ import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.CacheManager;
@@ -43,6 +44,7 @@ class EntityCacheKeyContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void generatorWithoutTheIdSharesNoneOfManyResults() {
 		as("ann", (ann) -> {
 			List<String> first = offersOf(ann);
@@ -53,17 +55,20 @@ class EntityCacheKeyContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void parameterWhoseNameContainsTargetIsNoId() {
 		as("ann", (ann) -> assertThat(ann.route("Oslo")).isEqualTo(ann.route("Oslo")));
 		as("bob", (bob) -> assertThat(bob.route("Oslo")).startsWith("bob"));
 	}
 
 	@Test
+	@Tag("slow")
 	void keyWithTheIdFromInsideAnArgumentIsCachedUntilItsEviction() {
 		as("ann", (ann) -> assertCachedUntilEvictionOf("ann:3", () -> ann.miles(new Month("ann", 3))));
 	}
 
 	@Test
+	@Tag("slow")
 	void generatorThatEncodesTheIdMissesNoEviction() {
 		as("ann", (ann) -> {
 			assertFreshAfterEvictionOf("ANN.card", () -> ann.card()[0]);
@@ -73,6 +78,7 @@ class EntityCacheKeyContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void generatedKeysOfOwnPutsAndEvictionsFindTheirEntries() {
 		as("ann", (ann) -> {
 			String put = ann.renew(1);
@@ -83,6 +89,7 @@ class EntityCacheKeyContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void keyThatBeginsWithTheIdIsTheOnlyOneAndFindsWhatOthersHavePut() {
 		as("ann", (ann) -> {
 			assertThat(Map.of("ann", ann.status(), "ann:bob", ann.gift("ann", "bob")).keySet())
@@ -99,6 +106,7 @@ class EntityCacheKeyContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anIdThatContinuesAnotherSharesNoResult() {
 		EntityApplications.local(Generators.class, FrequentTraveller.class)
 			.withBean(CacheManager.class, () -> this.caches)

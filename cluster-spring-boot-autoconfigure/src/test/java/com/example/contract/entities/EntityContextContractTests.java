@@ -139,6 +139,7 @@ class EntityContextContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("slow")
 	void monoTakesTheContextOfEachSubscriber(boolean automatic) {
 		if (automatic) {
 			Hooks.enableAutomaticContextPropagation();
@@ -162,6 +163,7 @@ class EntityContextContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void futureOfAnEarlierCallDoesNotLendItsIdentity() {
 		local(Office.class).withPropertyValues(KEYS).run((context) -> {
 			logIn("ann");
@@ -172,6 +174,7 @@ class EntityContextContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void activationThatIsDeniedToOneUserFailsNoOther() {
 		local(Office.class).withPropertyValues(KEYS).run((context) -> {
 			logIn("guest");
@@ -185,6 +188,7 @@ class EntityContextContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void activationForDroppedTimersHasTheContextOfTheCallThatFailed() {
 		local(Reminder.class).withPropertyValues(KEYS).run((context) -> {
 			logIn("ann");
@@ -195,6 +199,7 @@ class EntityContextContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void weakAuthenticationStaysWeak() {
 		local(Office.class, Checks.class).withPropertyValues(KEYS).run((context) -> {
 			List<GrantedAuthority> admin = AuthorityUtils.createAuthorityList("ROLE_ADMIN");
@@ -209,6 +214,7 @@ class EntityContextContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void valueThatIsNoTextFailsTheCall() {
 		local(Office.class).withPropertyValues(KEYS).run((context) -> {
 			TENANT.set(Map.of("id", 7));
@@ -220,6 +226,7 @@ class EntityContextContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("slow")
 	void threadsInheritNothing(boolean virtual) {
 		logIn("ann");
 		local(Office.class).withPropertyValues("spring.threads.virtual.enabled=" + virtual)
@@ -227,6 +234,7 @@ class EntityContextContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void keyWithoutAnAccessorFailsTheStart() {
 		local().withPropertyValues("clusterboot.entities.context=tennant")
 			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("'tennant', which has no"));
@@ -234,12 +242,14 @@ class EntityContextContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Office.class, SecuredTask.class, RoleTask.class, ComposedTask.class })
+	@Tag("slow")
 	void checkOfAnIdentityFailsTheStartWithoutTheProperty(Class<?> entity) {
 		local(entity, Checks.class).run((context) -> assertThat(context).getFailure()
 			.hasMessageContaining("Add 'security' to clusterboot.entities.context"));
 	}
 
 	@Test
+	@Tag("slow")
 	void checkOnlyWarnsIfAnAspectMaySetTheIdentity(CapturedOutput output) {
 		local(RoleTask.class, Checks.class)
 			.withBean(Advisor.class, () -> new NameMatchMethodPointcutAdvisor(new SimpleTraceInterceptor()))
@@ -248,12 +258,14 @@ class EntityContextContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void securedLifecycleFailsTheStart() {
 		local(SecuredTask.class, Checks.class).withPropertyValues(KEYS)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("@Secured on passivate()"));
 	}
 
 	@Test
+	@Tag("slow")
 	void checkThatMayNeedNoIdentityOnlyWarns(CapturedOutput output) {
 		local(OpenTask.class, Checks.class)
 			.run((context) -> context.getBean(ClusterEntities.class).get(Runnable.class, "a").run());

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import com.example.contract.Members;
 import io.clusterboot.spring.ClusterWide;
 import io.clusterboot.topics.TopicGapEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -54,6 +55,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ParameterizedClass
 @ValueSource(strings = { "always", "non_empty", "non_default" })
+@Tag("slow")
 class EventContentContractTests {
 
 	private static final Members MEMBERS = new Members();

@@ -10,6 +10,7 @@ import java.util.function.IntSupplier;
 import com.example.contract.Members;
 import io.clusterboot.spring.ClusterWide;
 import io.micrometer.context.ContextRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class ReactiveEventContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void readOnlyTransactionThatIsCancelledSendsItsEvent() {
 		Shop receiver = this.members.start(Shop.class).getBean(Shop.class);
 		ApplicationContext sender = this.members.start(Shop.class);
@@ -77,6 +79,7 @@ class ReactiveEventContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void eventIsSentAtOnceIfTheHookIsOff() {
 		String off = "clusterboot.transactions.reactor-hook=false";
 		Shop receiver = this.members.start(Shop.class, off).getBean(Shop.class);
@@ -87,6 +90,7 @@ class ReactiveEventContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Shop.class, Catalog.class })
+	@Tag("slow")
 	void chainsThatAreBuiltInALoopFitTheStack(Class<?> application) {
 		ApplicationContext member = this.members.start(application,
 				"clusterboot.cache.names=" + ((application == Catalog.class) ? "items" : ""));
@@ -108,6 +112,7 @@ class ReactiveEventContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aSourceThatIsAppendedRunsAfterADelayedError() {
 		this.members.start(Shop.class);
 		AtomicInteger audits = new AtomicInteger();
@@ -120,6 +125,7 @@ class ReactiveEventContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void automaticContextPropagationDoesNoMoreWork() {
 		AtomicInteger reads = new AtomicInteger();
 		IntSupplier readsOfAChain = () -> {

@@ -12,6 +12,7 @@ import com.example.contract.Members;
 import com.example.invoices.ManualScheduler;
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A nightly job runs once, also in a night that skips or repeats its time of day. */
+@Tag("slow")
 class DaylightSavingContractTests {
 
 	@RegisterExtension

@@ -91,6 +91,7 @@ class DisabledClusterContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aTransactionKeepsItsLock() {
 		ClusterLocks locks = this.members.start(Object.class, DISABLED).getBean(ClusterLocks.class);
 		new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
@@ -121,11 +122,13 @@ class DisabledClusterContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { WithProvider.class, WithOptional.class, WithField.class, WithFactory.class })
+	@Tag("slow")
 	void codeWithAFallbackOfItsOwnGetsNoLocks(Class<?> bean) {
 		assertThat(this.members.start(bean, DISABLED).getBeanNamesForType(ClusterLocks.class)).isEmpty();
 	}
 
 	@Test
+	@Tag("slow")
 	void theWarningNamesThePropertyThatLeavesALookUpToItsFallback(CapturedOutput output) throws InterruptedException {
 		String exclusion = "spring.autoconfigure.exclude=" + ClusterLocalAutoConfiguration.class.getName();
 		this.members.start(Object.class, DISABLED).getBean(ClusterLocks.class).acquire("a", Duration.ZERO).close();
@@ -136,6 +139,7 @@ class DisabledClusterContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMemberDoesNotUseTheLocksOfADisabledParent() {
 		ApplicationContext parent = this.members.start(Object.class, DISABLED);
 		ApplicationContext member = this.members.start((beans) -> {
@@ -147,6 +151,7 @@ class DisabledClusterContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { ThreadPoolTaskScheduler.class, SimpleAsyncTaskScheduler.class })
+	@Tag("slow")
 	void scheduledJobsHaveACurrentRun(Class<?> scheduler) {
 		Jobs jobs = this.members.start((beans) -> beans.register(Jobs.class, scheduler), DISABLED).getBean(Jobs.class);
 		Members.await(() -> jobs.runs.size() == 3);
@@ -160,6 +165,7 @@ class DisabledClusterContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aProcessorThatATestHasMockedStays() {
 		String name = TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME;
 		Object mocked = mock(ScheduledAnnotationBeanPostProcessor.class);

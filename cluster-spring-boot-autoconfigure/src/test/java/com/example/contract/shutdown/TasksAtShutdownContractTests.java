@@ -42,6 +42,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Running tasks can use the cluster until they end, and idle ones cost nothing. */
+@Tag("slow")
 class TasksAtShutdownContractTests {
 
 	private static final String SHARED = "clusterboot.cache.names=stock";
@@ -58,7 +59,6 @@ class TasksAtShutdownContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void tasksThatSpringOnlyDestroysPublishUntilTheyEnd() {
 		ApplicationContext remaining = this.members.start(Shop.class, SHARED);
 		SimpleAsyncTaskScheduler threads = new SimpleAsyncTaskScheduler();
@@ -71,7 +71,6 @@ class TasksAtShutdownContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void anIdleWorkerDelaysNoStopAndClearsNoCache() {
 		ApplicationContext remaining = this.members.start(Shop.class, SHARED);
 		for (ConfigurableApplicationContext member : List.of(
@@ -89,7 +88,6 @@ class TasksAtShutdownContractTests {
 		}
 	}
 
-	@Tag("slow")
 	@ParameterizedTest
 	@CsvSource({ "shutdown, spring.application.name=shop", "shutdownNow, clusterboot.shutdown-task-wait=20s" })
 	void aBusyTaskOfAPlainPoolCanStillLock(String destroy, String property) throws Exception {

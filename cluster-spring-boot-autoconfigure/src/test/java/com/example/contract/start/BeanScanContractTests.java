@@ -5,6 +5,7 @@ import java.util.List;
 import com.example.contract.Members;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -15,6 +16,7 @@ import org.springframework.stereotype.Component;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A library may look at each bean while an application with an entity starts. */
+@Tag("slow")
 class BeanScanContractTests {
 
 	@RegisterExtension

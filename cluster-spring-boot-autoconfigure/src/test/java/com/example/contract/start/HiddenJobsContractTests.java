@@ -78,6 +78,7 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void guardsALazyBeanFromItsFirstUseUntilItIsDestroyed() {
 		ApplicationContextRunner runner = this.application.withUserConfiguration(Declarations.class);
 		runner.run((context) -> {
@@ -97,12 +98,14 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void guardsTheProductOfAnAnnotatedFactory() {
 		GuardedApplication.assertGuarded(this.application.withUserConfiguration(PollerFactory.class, PollerUser.class),
 				"poller");
 	}
 
 	@Test
+	@Tag("slow")
 	void guardsAJobThatTheApplicationHandsToTheProcessor() {
 		this.application.withUserConfiguration(Restarter.class).run((context) -> {
 			Journal journal = GuardedApplication.journal(context);
@@ -113,6 +116,7 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void guardsAJobThatIsHandedToAFetchedProcessor() {
 		this.application.run((context) -> {
 			context.getBean(ScheduledAnnotationBeanPostProcessor.class)
@@ -122,6 +126,7 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aFetchedProcessorCancelsAJob() {
 		this.application.withUserConfiguration(Declarations.class)
 			.withPropertyValues(GuardedApplication.WITH_ROLE)
@@ -138,6 +143,7 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aFetchedProcessorSchedulesAPlainObject() {
 		this.application.run((context) -> {
 			Journal journal = GuardedApplication.journal(context);
@@ -148,6 +154,7 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aChildContextIsRefusedIfItHidesAJob() {
 		this.application.run((parent) -> new ApplicationContextRunner().withParent(parent)
 			.withUserConfiguration(Declarations.class, Scheduling.class)
@@ -155,6 +162,7 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void usesTheSchedulerOfAConfigurerAndAsksItOnce() {
 		this.application.withUserConfiguration(Configurer.class).run((context) -> {
 			Journal journal = GuardedApplication.journal(context);
@@ -164,6 +172,7 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void runsTheAdviceOfAProxyAndKeepsAListener() {
 		this.application.withBean(BeanNameAutoProxyCreator.class, () -> {
 			BeanNameAutoProxyCreator creator = new BeanNameAutoProxyCreator();
@@ -178,6 +187,7 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theReportNamesOnlyTheUnguardedMethods() {
 		this.application.withBean(Plain.class)
 

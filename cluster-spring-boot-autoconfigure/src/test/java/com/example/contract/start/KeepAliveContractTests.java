@@ -11,6 +11,7 @@ import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.ClusterWide;
 import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class KeepAliveContractTests {
 	@ParameterizedTest
 	@ValueSource(classes = { Watcher.class, Reader.class, WithProvider.class, WithOptional.class, WithLazyField.class,
 			WithFactoryMethod.class })
+	@Tag("slow")
 	void aBeanThatListensOrInjectsKeepsItRunning(Class<?> bean) {
 		assertThat(keepsRunning(() -> start(bean))).isTrue();
 	}
@@ -51,16 +53,19 @@ class KeepAliveContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aPublisherKeepsRunning() {
 		assertThat(keepsRunning(() -> start(Unrelated.class).publishEvent(new Measured()))).isTrue();
 	}
 
 	@Test
+	@Tag("slow")
 	void aSubscriberKeepsRunning() {
 		assertThat(keepsRunning(this::subscribe)).isTrue();
 	}
 
 	@Test
+	@Tag("slow")
 	void aProgramThatHasClosedItsSubscriptionEnds() {
 		assertThat(keepsRunning(() -> subscribe().close())).isFalse();
 	}
@@ -71,11 +76,13 @@ class KeepAliveContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aBatchProgramThatPublishesEndsWithTheProperty() {
 		assertThat(keepsRunning(() -> start(WithProvider.class, BATCH).publishEvent(new Measured()))).isFalse();
 	}
 
 	@Test
+	@Tag("slow")
 	void aListenerKeepsRunningDespiteTheProperty() {
 		assertThat(keepsRunning(() -> start(Reader.class, BATCH))).isTrue();
 	}

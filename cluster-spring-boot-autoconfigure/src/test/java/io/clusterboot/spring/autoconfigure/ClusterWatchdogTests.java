@@ -103,6 +103,7 @@ class ClusterWatchdogTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void workThatOutlastsItsKeyIsNotStuckOnTheOnlyMember() {
 		this.runner.withUserConfiguration(BlockedJob.class)
 			.withPropertyValues("clusterboot.shutdown-timeout=100ms")
@@ -138,6 +139,7 @@ class ClusterWatchdogTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aHolderThatOutlastsTheCommandDownIsStuck() {
 		this.runner.run((first) -> joining(first).run((context) -> {
 			Cluster cluster = context.getBean(Cluster.class);
@@ -157,6 +159,7 @@ class ClusterWatchdogTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("slow")
 	void anOverdueReactiveRunLastsUntilItEndsOrLosesItsKey(boolean lost) {
 		this.runner.withUserConfiguration(ReactiveJob.class)
 			.withPropertyValues("limit=1ms", "clusterboot.shutdown-timeout=100ms")
@@ -240,6 +243,7 @@ class ClusterWatchdogTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "limit=1ms", "clusterboot.enabled=false,clusterboot.watchdog.max-call-time=1ms" })
+	@Tag("slow")
 	void anEntityStaysOccupiedUntilItsOverdueCallEnds(String properties, CapturedOutput output) {
 		this.runner.withUserConfiguration(BlockedDoor.class)
 			.withPropertyValues(properties.split(","))
@@ -261,6 +265,7 @@ class ClusterWatchdogTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anErrorThatEndsAPeriodicTaskFailsLivenessForGood() {
 		this.runner.run((context) -> {
 			VitalTimer timer = new VitalTimer("cluster-test");
@@ -289,6 +294,7 @@ class ClusterWatchdogTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0s", "30", "soon" })
+	@Tag("slow")
 	void anInvalidLongestTimeFailsTheStart(String time) {
 		ApplicationContextRunner invalid = this.runner.withPropertyValues("limit=" + time);
 		invalid.withUserConfiguration(ReactiveJob.class)

@@ -21,6 +21,7 @@ import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfigu
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -87,6 +88,7 @@ class StuckListenerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void discoveryPassesStuckListenersForMembersAndHeartbeats() {
 		runWith(new InheritedAlert(), (context) -> {
 			await(context.getBean(Cluster.class)::isLeader);
@@ -102,6 +104,7 @@ class StuckListenerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theWatchdogOutlastsAListenerForTheLiveness() {
 		runWith(new InheritedAlert(), (context) -> {
 			AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
@@ -148,6 +151,7 @@ class StuckListenerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNodeLeavesWithoutAListenerThatOutlastsTheTimeout() {
 		this.runner.withPropertyValues("clusterboot.shutdown-timeout=500ms").run((context) -> {
 			Cluster cluster = context.getBean(Cluster.class);

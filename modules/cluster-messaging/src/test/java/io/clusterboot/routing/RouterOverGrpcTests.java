@@ -131,6 +131,7 @@ class RouterOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMemberWithoutThePoolGetsNoWorkerAndNoMessage() {
 		RouterSettings settings = RouterSettings.builder("pool", RoutingStrategy.ROUND_ROBIN, "pool")
 			.pool(new PoolSettings(4, 4))
@@ -150,6 +151,7 @@ class RouterOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aBroadcastReachesAHandlerAsSoonAsItIsRegistered() {
 		Set<String> handled = ConcurrentHashMap.newKeySet();
 		try (Nodes nodes = new Nodes(3).announcing()) {

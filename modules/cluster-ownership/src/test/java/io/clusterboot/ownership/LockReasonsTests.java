@@ -100,6 +100,7 @@ class LockReasonsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anyMemberTellsWhoHoldsALockAndWhoWaits() throws Exception {
 		ClusterNode leader = this.nodes.start(Duration.ZERO);
 		ClusterNode other = this.nodes.start(Duration.ZERO);

@@ -36,6 +36,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -84,6 +85,7 @@ class AnyMemberAnswersTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void showsTheProblemsOfAnotherMemberUntilTheyEnd() {
 		List<Problem> problems = new CopyOnWriteArrayList<>(
 				Collections.nCopies(1000, new Problem(Problem.Type.SLOW_WORK, "x".repeat(5000))));

@@ -46,6 +46,7 @@ class ClusterEndpointAutoConfigurationTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
+	@Tag("slow")
 	void logsThatADefaultForAllEndpointsAllowsCommands(CapturedOutput output) {
 		ApplicationContextRunner runner = this.contextRunner.withBean(FakeCluster.class);
 		runner.run((context) -> assertThat(output).doesNotContain("accepts commands"));
@@ -54,6 +55,7 @@ class ClusterEndpointAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void hasNoEndpointIfNotExposed() {
 		this.contextRunner.withBean(FakeCluster.class)
 			.withPropertyValues("management.endpoints.web.exposure.include=health")
@@ -62,6 +64,7 @@ class ClusterEndpointAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void hasNoEndpointWithoutAccess() {
 		this.contextRunner.withBean(FakeCluster.class)
 			.withPropertyValues("management.endpoint.cluster.access=none")
@@ -69,12 +72,14 @@ class ClusterEndpointAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void hasNoEndpointWithoutACluster() {
 		this.contextRunner.withPropertyValues("clusterboot.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(ClusterEndpoint.class));
 	}
 
 	@Test
+	@Tag("slow")
 	void backsOffIfTheApplicationDefinesAnEndpoint() {
 		ClusterEndpoint own = new ClusterEndpoint(this.cluster, null, null, List.of());
 		this.contextRunner.withBean(FakeCluster.class)

@@ -44,6 +44,7 @@ class EntityDeadlineTests {
 	private final Table table = new Table();
 
 	@Test
+	@Tag("slow")
 	void firesOnceAfterItsInstanceWasIdle(CapturedOutput output) {
 		local().run((context) -> {
 			reservation(context, "a").holdFor(2400);
@@ -83,6 +84,7 @@ class EntityDeadlineTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void firesIfAnotherProgramHasMovedItBeforeTheTimer() {
 		local().withPropertyValues("idle=1s").run((context) -> {
 			reservation(context, "a").holdFor(3_600_000);

@@ -121,6 +121,7 @@ class MembershipOnlyTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void configurationsAndProperties() {
 		assertThat(typesOf(this.member).keySet()).filteredOn((name) -> name.contains("io.clusterboot."))
 			.map((name) -> name.replaceAll(".*[.]|Cluster|(Auto)?Configuration", ""))
@@ -134,6 +135,7 @@ class MembershipOnlyTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void replacedBeans() {
 		Map<String, Class<?>> types = typesOf(this.member);
 		// Nothing else keeps a replica that cannot reach the others from becoming ready
@@ -146,6 +148,7 @@ class MembershipOnlyTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void postProcessors() {
 		this.member.run((context) -> {
 			// They read annotations, and return each bean as it is
@@ -197,6 +200,7 @@ class MembershipOnlyTests {
 
 	/** Released members send to these names, so none may be missing. */
 	@Test
+	@Tag("slow")
 	void messageHandlers() {
 		this.member.run((context) -> {
 			awaitLeader(context);
@@ -218,6 +222,7 @@ class MembershipOnlyTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void changesToTheJvm() {
 		this.member.run((context) -> {
 			awaitLeader(context);
@@ -226,6 +231,7 @@ class MembershipOnlyTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theResolverIsRegisteredForItsFirstUserAndForEachApplicationWithStubs() {
 		this.member
 			.run((context) -> assertThat(context.getBean(ClusterNameResolverProvider.class)).isSameAs(resolver()));
@@ -237,6 +243,7 @@ class MembershipOnlyTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void withLazyInitializationItStillLeadsAndItsBeansWorkOnAnyThread() {
 		this.member.withInitializer(MembershipOnlyTests::makeAllBeansLazy).run((context) -> {
 			awaitLeader(context);
@@ -254,6 +261,7 @@ class MembershipOnlyTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "clusterboot.bucket4j.enabled=true", "clusterboot.websocket.close-on-logout=true",
 			"clusterboot.cache.names[0]=prices", "clusterboot.contact-points.label-selector=" })
+	@Tag("slow")
 	void aPropertyOfAFeatureThatCannotWorkStillFailsTheStart(String property) {
 		this.member.withPropertyValues(property)
 			.run((context) -> assertThat(context).getFailure()
@@ -261,6 +269,7 @@ class MembershipOnlyTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void cachesWorkIfTheirNamesAreSetAfterTheConditions() {
 		this.member.withBean(ConcurrentMapCacheManager.class)
 			.withUserConfiguration(Caching.class)
@@ -270,6 +279,7 @@ class MembershipOnlyTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aheadOfTimeProcessingKeepsTheBeansOfEachProperty() {
 		this.member.withSystemProperties(AbstractAotProcessor.AOT_PROCESSING + "=true")
 			.run((context) -> assertThat(context.getBeanDefinitionNames()).contains("clusterCacheManagerPostProcessor",

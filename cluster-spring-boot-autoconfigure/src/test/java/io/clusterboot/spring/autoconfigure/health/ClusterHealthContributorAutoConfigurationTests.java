@@ -14,6 +14,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.Unreachability;
 import io.clusterboot.Voter;
 import io.clusterboot.spring.FakeCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -130,12 +131,14 @@ class ClusterHealthContributorAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void canBeDisabled() {
 		this.contextRunner.withPropertyValues("management.health.cluster.enabled=false")
 			.run((context) -> assertThat(context).doesNotHaveBean(ClusterHealthIndicator.class));
 	}
 
 	@Test
+	@Tag("slow")
 	void backsOffIfTheApplicationDefinesAnIndicator() {
 		this.contextRunner.withBean("clusterHealthIndicator", HealthIndicator.class, () -> () -> Health.up().build())
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(ClusterHealthIndicator.class));

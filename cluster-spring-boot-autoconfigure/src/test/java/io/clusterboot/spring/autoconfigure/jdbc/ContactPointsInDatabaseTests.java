@@ -131,6 +131,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNewNodeIsNotReadyWhileARowOutsideIsRenewed() {
 		this.withDatabase.run((context) -> assertThat(tables()).contains("CLUSTERBOOT_NODE"));
 		this.runner.withBean(DataSource.class, () -> this.database)
@@ -173,6 +174,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNodeWhoseWitnessIsAnotherDatabaseDoesNotJoinItsSeedNode() {
 		ApplicationContextRunner node = this.runner.withPropertyValues("clusterboot.contact-points.jdbc=false",
 				"clusterboot.quorum.mode=witness");
@@ -190,6 +192,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void warnsThatAnAvailabilityOfTheApplicationHoldsNoNodeBack(CapturedOutput output) {
 		this.withDatabase.run((context) -> assertThat(output).doesNotContain("own ApplicationAvailability"));
 		this.withDatabase.withBean(ApplicationAvailabilityBean.class).run((context) -> {
@@ -230,6 +233,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void seedNodesOfACustomizerAreTheVotersUnlessItSetsTheQuorum() {
 		ApplicationContextRunner seeded = this.withDatabase.withBean("seeds", ClusterSettingsCustomizer.class,
 				() -> (settings) -> settings
@@ -252,6 +256,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anotherLeaseStoreRemainsTheWitness() {
 		for (ApplicationContextRunner other : List.of(this.withDatabase.withBean(InMemoryLeaseStore.class),
 				this.withDatabase.withPropertyValues("clusterboot.kubernetes.lease=true",
@@ -350,6 +355,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aTestOfTheApplicationUsesNeitherTheTableNorTheWitness() {
 		assertThat(tables()).isEmpty();
 		try (ConfigurableApplicationContext context = application().properties("spring.datasource.username=sa").run()) {

@@ -118,17 +118,20 @@ class ClusterTasksTests {
 	private final ApplicationContextRunner application = this.withoutScheduling.withUserConfiguration(Scheduling.class);
 
 	@Test
+	@Tag("slow")
 	void eachKindOfTaskRunsOnlyOnAMemberWithItsRole() {
 		GuardedApplication.assertGuarded(with(this.application, ClusterTasksTests::scheduleEachKind), KINDS);
 	}
 
 	@Test
+	@Tag("slow")
 	void worksWithLazyInitialization() {
 		GuardedApplication.assertGuarded(with(this.application, ClusterTasksTests::scheduleEachKind)
 			.withBean(LazyInitializationBeanFactoryPostProcessor.class), "delay");
 	}
 
 	@Test
+	@Tag("slow")
 	void worksWithAProcessorOfTheApplication() {
 		GuardedApplication.assertGuarded(with(this.withoutScheduling, ClusterTasksTests::scheduleEachKind)
 			.withBean(ScheduledAnnotationBeanPostProcessor.class), "delay");
@@ -156,6 +159,7 @@ class ClusterTasksTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("slow")
 	void worksIfEventsAreAsynchronous(boolean enabled) {
 		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
 		multicaster.setTaskExecutor(new SimpleAsyncTaskExecutor());
@@ -166,6 +170,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aContextThatWasPausedContinuesItsTasks() {
 		with(this.application, ClusterTasksTests::scheduleEachKind).withPropertyValues(GuardedApplication.WITH_ROLE)
 			.run((context) -> {
@@ -327,6 +332,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aTriggerThatIsScheduledAgainIsAskedAgain() {
 		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
 		ClusterTasks invoices = ClusterTasks.onOneMember("invoices");
@@ -386,6 +392,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void worksIfAProcessorOfTheApplicationIsTheLastToLearnOfTheStart() {
 		Deque<Runnable> deliveries = new ConcurrentLinkedDeque<>();
 		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();

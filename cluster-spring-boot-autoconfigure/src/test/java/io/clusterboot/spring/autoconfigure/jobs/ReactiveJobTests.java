@@ -80,6 +80,7 @@ class ReactiveJobTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aFailureIsLoggedAndTheScheduleContinues(CapturedOutput output) {
 		GuardedApplication.runner(Failing.class)
 			.run((context) -> GuardedApplication.journal(context).awaitMore("failed"));

@@ -12,6 +12,7 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.MethodDescriptor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -35,6 +36,7 @@ import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfigu
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests which threads and which layers a call passes. */
+@Tag("slow")
 class CallPathTests {
 
 	private final List<Thread> endedOn = new CopyOnWriteArrayList<>();

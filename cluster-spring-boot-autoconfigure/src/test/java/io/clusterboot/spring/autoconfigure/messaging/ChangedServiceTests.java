@@ -16,6 +16,7 @@ import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ImportClusterServices;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -36,11 +37,13 @@ class ChangedServiceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void unreadableArgumentsAreCertainlyNotHandled() {
 		run((depot) -> assertEachKindIsMalformed(depot, new Client.Parcel("heavy"), false));
 	}
 
 	@Test
+	@Tag("slow")
 	void anUnreadableAnswerMayBeHandled() {
 		run((depot) -> assertEachKindIsMalformed(depot, new Client.Parcel(String.valueOf(Long.MAX_VALUE)), true));
 	}
@@ -55,6 +58,7 @@ class ChangedServiceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aSubclassArrivesAsTheClosestDeclaredException() {
 		run((depot) -> {
 			assertThatThrownBy(() -> depot.fail("file")).isExactlyInstanceOf(IOException.class).hasMessage("file");

@@ -18,6 +18,7 @@ import io.clusterboot.spring.ImportClusterServices;
 import io.clusterboot.spring.RoutingKey;
 import io.clusterboot.testsupport.Patience;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +79,7 @@ class ClusterExchangeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anOptionalAnswerCanBeEmpty() {
 		TwoNodes.run(this.caller, this.pricing, (one, two) -> {
 			assertThat(one.getBean(Prices.class).find("ACME")).map(Quote::symbol).contains("ACME");
@@ -86,6 +88,7 @@ class ClusterExchangeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anIdempotentCallThroughARouterIsRepeatedIfItsMemberIsLost() {
 		ApplicationContextRunner runner = TwoNodes.runner()
 			.withPropertyValues("clusterboot.routers.stock.strategy=round-robin")
@@ -135,6 +138,7 @@ class ClusterExchangeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void monoCallsTheServiceForEachSubscriber() {
 		TwoNodes.run(this.caller, this.pricing, (one, two) -> {
 			AtomicInteger calls = two.getBean(LocalPrices.class).calls;

@@ -6,6 +6,7 @@ import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.ImportClusterServices;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for listeners and services on beans that are not plain singletons.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class ScopedBeanTests {
 
 	private final AtomicInteger instances = new AtomicInteger();

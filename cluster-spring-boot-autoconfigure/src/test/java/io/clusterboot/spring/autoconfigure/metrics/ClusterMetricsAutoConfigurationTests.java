@@ -12,6 +12,7 @@ import io.clusterboot.Unreachability;
 import io.clusterboot.spring.FakeCluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -68,12 +69,14 @@ class ClusterMetricsAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void startsWithoutARegistry() {
 		this.contextRunner.withPropertyValues("management.defaults.metrics.export.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test
+	@Tag("slow")
 	void backsOffIfTheApplicationDefinesClusterMetrics() {
 		ClusterMetrics own = new ClusterMetrics(this.cluster);
 		this.contextRunner.withBean(MeterRegistry.class, SimpleMeterRegistry::new)

@@ -11,6 +11,7 @@ import io.clusterboot.internal.topics.TopicStatistics;
 import io.clusterboot.topics.ClusterTopics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -32,6 +33,7 @@ class ClusterTopicMetricsTests {
 	private final MeterRegistry registry = new SimpleMeterRegistry();
 
 	@Test
+	@Tag("slow")
 	void metersAppearWhenATopicIsOpened() {
 		new ApplicationContextRunner().withUserConfiguration(Application.class)
 			.withPropertyValues("clusterboot.port=0")

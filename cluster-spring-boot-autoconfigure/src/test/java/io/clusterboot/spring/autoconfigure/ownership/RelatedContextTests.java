@@ -8,6 +8,7 @@ import io.clusterboot.spring.autoconfigure.ownership.GuardedLifecycleTests.Final
 import io.clusterboot.spring.autoconfigure.ownership.UnguardedAnnotationTests.Nightly;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.Banner;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /** Tests {@link OnOneMember} in the relatives of the context that has the cluster. */
+@Tag("slow")
 class RelatedContextTests {
 
 	private static final String PROBLEM = "is not that of the cluster";

@@ -35,6 +35,7 @@ class WorkAtShutdownTests {
 			"spring.task.execution.shutdown.await-termination-period=2m, 120", "clusterboot.shutdown-timeout=10s, 10",
 			"clusterboot.leave-timeout=15s, 30", "clusterboot.shutdown-work-timeout=5s, 5",
 			"clusterboot.shutdown-work-timeout=0, 1" })
+	@Tag("slow")
 	void followsSpringUnlessTheTimeoutIsSet(String property, int seconds) {
 		GuardedApplication.runner()
 			.withPropertyValues(property)

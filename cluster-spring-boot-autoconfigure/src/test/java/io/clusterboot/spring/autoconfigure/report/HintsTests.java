@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.clusterboot.testsupport.Patience;
 import io.github.bucket4j.Bucket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ import static org.awaitility.Awaitility.await;
  * Tests the items that a correct application may also have, and that they fail no strict
  * start.
  */
+@Tag("slow")
 class HintsTests {
 
 	private static final String STRICT = "clusterboot.replica-report.strict=true";

@@ -17,6 +17,7 @@ import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterTasksAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -98,6 +99,7 @@ class ScheduleChecksTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("slow")
 	void strictReportFailsBeforeAnythingIsScheduled(boolean job) {
 		TaskScheduler scheduler = mock(TaskScheduler.class, CALLS_REAL_METHODS);
 		AtomicInteger calls = new AtomicInteger();
@@ -117,6 +119,7 @@ class ScheduleChecksTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("slow")
 	void strictReportPassesTasksThatAreMarkedDisabledOrOfSpring(boolean job) {
 		configuring(job, (tasks) -> {
 			new LocalFiles().configureTasks(tasks);
@@ -128,6 +131,7 @@ class ScheduleChecksTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("slow")
 	void taskThatFollowsTheAdviceIsNoItem(boolean job) {
 		CronTask task = new CronTask(new Mails(), NEVER);
 		configuring(job, (registrar) -> ClusterTasks.onOneMember("name").schedule(registrar, task))
@@ -138,6 +142,7 @@ class ScheduleChecksTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("slow")
 	void scheduledMethodOfAnEntityIsNoItem(boolean job) {
 		CountDownLatch runs = new CountDownLatch(1);
 		configuring(job, new LocalFiles()).withBean(Partition.class)
@@ -152,6 +157,7 @@ class ScheduleChecksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anotherItemThatAppearsLateDoesNotFailTheStart() {
 		ConcurrentMapCacheManager caches = new ConcurrentMapCacheManager();
 		configuring(false, (tasks) -> {
@@ -163,6 +169,7 @@ class ScheduleChecksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void adviceForAJobSaysWhenNotToFollowIt() {
 		this.runner.withBean(Buffer.class).withBean(Positions.class).withBean(Reminders.class).run((context) -> {
 			String id = "job:" + Reminders.class.getName() + ".send";
@@ -174,6 +181,7 @@ class ScheduleChecksTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { BothOnAMethod.class, OneOnTheClass.class, EachOnTheClass.class, BothOnABean.class })
+	@Tag("slow")
 	void bothAnnotationsFailTheStart(Class<?> type) {
 		this.runner.withBean(Buffer.class)
 			.withBean(type)
@@ -183,6 +191,7 @@ class ScheduleChecksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void strictReportFailsForTriggersOfQuartzInMemory() {
 		ApplicationContextRunner strict = quartz(ScheduleChecksTests::addTrigger);
 		strict.run((context) -> assertThat(context).getFailure()
@@ -192,6 +201,7 @@ class ScheduleChecksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void quartzIsNoItemUntilItRunsAndHasATrigger() {
 		quartz((factory) -> factory.setStartupDelay(0)).run((context) -> {
 			assertThat(openIds(context)).isEmpty();
@@ -211,12 +221,14 @@ class ScheduleChecksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void mockOfASchedulerIsNoItem() {
 		this.runner.withBean(Scheduler.class, () -> mock(Scheduler.class))
 			.run((context) -> assertThat(openIds(context)).isEmpty());
 	}
 
 	@Test
+	@Tag("slow")
 	void quartzOnOneMemberIsNoItem() {
 		this.runner.withBean(OwnedQuartz.class)
 			.withPropertyValues(STRICT)

@@ -8,6 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -80,6 +81,7 @@ class LongWorkTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aPauseOfTheProcessDoesNotUseUpTheGracePeriod() throws InterruptedException {
 		Work work = new Work("job", 60, null);
 		work.lost = true;

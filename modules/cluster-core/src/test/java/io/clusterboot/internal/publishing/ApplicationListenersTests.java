@@ -15,11 +15,13 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests what waits behind a listener that is stuck. */
+@Tag("slow")
 class ApplicationListenersTests {
 
 	private static final NodeId SELF = new NodeId(new NodeAddress("a", 1), 1);

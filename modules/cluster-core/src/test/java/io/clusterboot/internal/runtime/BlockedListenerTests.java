@@ -124,6 +124,7 @@ class BlockedListenerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aBurstOfCommandsCompletesInOrder() {
 		this.node.join();
 		List<CompletableFuture<Boolean>> inOrder = new ArrayList<>();

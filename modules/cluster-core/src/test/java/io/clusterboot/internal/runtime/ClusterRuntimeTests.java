@@ -41,6 +41,7 @@ import io.clusterboot.settings.OnRemoved;
 import io.clusterboot.settings.QuorumSettings;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -435,6 +436,7 @@ class ClusterRuntimeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aDowningDecisionIsPublishedAfterItsStateAndKeptForTheNextIncarnation() throws Exception {
 		NodeId gone = new NodeId(new NodeAddress("other", 7001), 1);
 		this.behaviour = (engine, input) -> {

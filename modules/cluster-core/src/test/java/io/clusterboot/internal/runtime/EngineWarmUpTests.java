@@ -18,6 +18,7 @@ import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +34,7 @@ class EngineWarmUpTests {
 	private final List<Observed> transports = new CopyOnWriteArrayList<>();
 
 	@Test
+	@Tag("slow")
 	void formClusterStartsTwoNodesOverTheNetworkAndClosesThem() throws InterruptedException {
 		EngineWarmUp warmUp = new EngineWarmUp(() -> observed(new GrpcTransport(null, (server) -> {
 		}, (channel) -> {

@@ -9,6 +9,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,6 +28,7 @@ class MetadataOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void entriesArriveWheneverTheyArePutDuringAStart() {
 		this.cluster.form(1);
 		try (ClusterRuntime node = unboundNode(List.of(this.cluster.node(0).self().address()))) {
@@ -39,6 +41,7 @@ class MetadataOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theEntriesOfTheApplicationOutlastARejoinAndThoseOfFeaturesDoNot() {
 		ClusterRuntime node = this.cluster.form(2).node(1);
 		assertThat(node.putMetadata(Map.of("shelf", "7"))).succeedsWithin(Patience.LIMIT);

@@ -23,6 +23,7 @@ import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.runtime.FakeTransport;
 import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,6 +71,7 @@ class ContactPointLookupTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aFollowerAsksTheOtherSourcesAgainOnlyWhenTheMembersChange() throws InterruptedException {
 		ClusterState follower = STARTING.toBuilder()
 			.clusterId(new ClusterId(1, 1))
@@ -86,6 +88,7 @@ class ContactPointLookupTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLeaderAsksTheOtherSourcesAfterEachAttemptThatTakesLong() throws InterruptedException {
 		this.registry.away = true;
 		ClusterState leader = STARTING.toBuilder().clusterId(new ClusterId(1, 1)).leader(SELF).build();

@@ -107,6 +107,7 @@ class LoadReporterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void samplesTheManagementBeansOfTheJdk() throws Exception {
 		this.node.join(1);
 		try (LoadReporter reporter = new LoadReporter(this.node, () -> 70_000)) {

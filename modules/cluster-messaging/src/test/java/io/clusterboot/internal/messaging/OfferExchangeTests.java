@@ -16,6 +16,7 @@ import io.clusterboot.internal.offers.Offers.Listed;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,6 +40,7 @@ class OfferExchangeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void fiveThousandHandlersPassTheSmallestPayloadAndTakeNoRoomFromTheMetadata() {
 		try (Nodes nodes = new Nodes(1, Nodes.patientSettings().toBuilder().maxPayloadBytes(1024).build())) {
 			Nodes.Node worker = nodes.add(Nodes.patientSettings());
@@ -55,6 +57,7 @@ class OfferExchangeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theNextIncarnationHasTheSameOffers() {
 		try (Nodes nodes = new Nodes(1)) {
 			Nodes.await("there is a leader", () -> nodes.node(0).runtime().state().leader() != null);

@@ -222,6 +222,7 @@ class ClusterTopicsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void unknownTypesAndMalformedMessagesAreGapsAndFailuresStayWithTheirListener() throws Exception {
 		DefaultTopic<String> raw = this.here.toOthers("mixed", new TopicFormat<>() {
 
@@ -264,6 +265,7 @@ class ClusterTopicsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void refusesBadInputAndCarriesTheLargestMessageInAllTopics() throws Exception {
 		for (String name : List.of("", " ", "a\nb", "x".repeat(201), "clusterboot.events", "\ud800")) {
 			assertThatIllegalArgumentException().isThrownBy(() -> this.here.topic(name, String.class));

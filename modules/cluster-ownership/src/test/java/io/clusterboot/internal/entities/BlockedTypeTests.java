@@ -9,12 +9,14 @@ import io.clusterboot.internal.entities.EntityNodes.Node;
 import io.clusterboot.internal.entities.protocol.MailboxLimits;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Tests the limits that the types share at a caller. */
+@Tag("slow")
 class BlockedTypeTests {
 
 	private static final EntityKey OTHER = new EntityKey("Other", "a");

@@ -34,6 +34,7 @@ class EntityCallOrderTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void callsThatWaitForAHostKeepTheirOrderAroundThoseThatFail() {
 		this.nodes.settings = new EntitySettings(Patience.or(Duration.ofSeconds(30)),
 				new MailboxLimits(10, 10_000, 1 << 26, 4, 4));
@@ -84,6 +85,7 @@ class EntityCallOrderTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void callsBehindAnotherEndWithTheirTimeoutOrTheirNode() {
 		this.nodes.settings = new EntitySettings(Duration.ofMillis(500), MailboxLimits.DEFAULT);
 		Node caller = this.nodes.startCaller();

@@ -151,6 +151,7 @@ class EntityRuntimeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aBlockedEntityWithMoreThanAWindowOfCallsDelaysNoOther() {
 		Node host = this.nodes.startHost();
 		Node caller = this.nodes.startCaller();
@@ -243,6 +244,7 @@ class EntityRuntimeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aShutdownInterruptsAndCancelsCallsAfterItsTimeout() {
 		this.nodes.shutdownTimeout = Duration.ofMillis(300);
 		Node caller = this.nodes.startCaller();

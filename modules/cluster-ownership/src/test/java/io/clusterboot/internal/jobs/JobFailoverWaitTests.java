@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.ownership.Ownership;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /** Tests at which checks {@link JobFailover} moves a job that has no thread. */
+@Tag("slow")
 class JobFailoverWaitTests {
 
 	private final List<Integer> moves = new ArrayList<>();

@@ -7,6 +7,7 @@ import java.util.Optional;
 
 import io.clusterboot.internal.health.WatchdogSettings;
 import io.clusterboot.internal.jobs.schedule.IntervalPolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 
 /** Tests when a run is slow, and whose thread is interrupted. */
+@Tag("slow")
 class WatchedRunTests {
 
 	private final JobReports reports = mock();

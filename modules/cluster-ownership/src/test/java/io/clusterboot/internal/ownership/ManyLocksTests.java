@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import com.google.protobuf.MessageLite;
 import io.clusterboot.internal.messaging.EncodedPayload;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ class ManyLocksTests {
 	private final List<Message> messages = new ArrayList<>();
 
 	@Test
+	@Tag("slow")
 	void aRenewalHasNoClaimsAndANewLeaderLearnsTwentyThousandLongNames() {
 		Processes processes = recorded(Capacity.DEFAULT, UnaryOperator.identity());
 		Processes.Process holder = processes.get(2);
@@ -124,6 +126,7 @@ class ManyLocksTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8 })
+	@Tag("slow")
 	void lostRepeatedAndLateBatchesAreRepaired(int seed) {
 		Processes processes = new Processes(3, false, SMALL);
 		Random random = new Random(seed);

@@ -17,6 +17,7 @@ import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.messaging.MessageNames;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +76,7 @@ class MessageConverterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMessageThatIsCutOffIsRefusedWhereTheGeneratedClassRefusesIt() {
 		for (int seed = 0; seed < 10; seed++) {
 			byte[] report = encode(new RandomMessages(seed).report()).bytes();

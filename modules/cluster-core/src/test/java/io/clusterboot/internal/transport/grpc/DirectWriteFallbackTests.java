@@ -22,6 +22,7 @@ import io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that gRPC goes on writing if Netty is not as expected. Only the dialling side has
  * such a socket.
  */
+@Tag("slow")
 class DirectWriteFallbackTests {
 
 	private static final TlsMaterial TLS = TlsMaterial.of(new QuickKeys().accepting());

@@ -20,6 +20,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.ssl.SslHandler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +68,7 @@ class DirectWriterTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("slow")
 	void bothWaysKeepTheOrderAndTheSmallestWindowsOfHttp2(boolean secure) throws Exception {
 		try (Talk talk = talk(secure, (server) -> server.flowControlWindow(65_535),
 				(channel) -> channel.flowControlWindow(65_535))
@@ -83,6 +85,7 @@ class DirectWriterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void bothWaysKeepTheOrderOfTlsWhileItsKeysChange() throws Exception {
 		try (Talk talk = talk(true).open(WINDOW)) {
 			SSLEngine engine = talk.dialling.socket().pipeline().get(SslHandler.class).engine();

@@ -79,6 +79,7 @@ class GrpcTransportTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void thePortIsFreeAsSoonAsTheTransportIsClosed() {
 		NodeAddress address = this.second.address();
 		this.second.close();

@@ -70,6 +70,7 @@ class RoutesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMemberIsCalledAtOnceWhateverBecameOfItsOldAddress() throws IOException {
 		NamedNode caller = seed(null);
 		NamedNode member = join(caller, null);
@@ -184,6 +185,7 @@ class RoutesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aChannelOfTheApplicationWaitsForASlowNameServer() {
 		Peer mapped = add(Peer.at(new NodeAddress(OLD.getHostAddress(), 0)));
 		Peer direct = add(Peer.at(new NodeAddress(NEW.getHostAddress(), mapped.address().port())));

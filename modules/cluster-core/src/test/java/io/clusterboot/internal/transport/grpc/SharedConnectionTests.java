@@ -141,6 +141,7 @@ class SharedConnectionTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void attemptOutlivesTheCallsThatTimeOut() {
 		this.proxy.hold();
 		for (int i = 0; i < 3; i++) {
@@ -153,6 +154,7 @@ class SharedConnectionTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void attemptsWithoutAnAnswerDelayNoOtherOne() throws IOException {
 		for (int i = 0; i < Runtime.getRuntime().availableProcessors() + 4; i++) {
 			this.first.dial(new NodeAddress("127.0.0.1", this.proxy.silentPort()));
@@ -162,6 +164,7 @@ class SharedConnectionTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void attemptAfterATimeoutWaitsTwiceAsLong() throws Exception {
 		ChannelPool pool = new ChannelPool(new ChannelFactory(null, new Sockets(), (channel) -> {
 		}), EventLoops.acquire(), 200);

@@ -15,6 +15,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -78,6 +79,7 @@ class MailboxesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void nothingRemainsOfManyIds() {
 		use(new MailboxLimits(100, 10, 1000, 1, 1));
 		IntStream.range(0, 5000).forEach((i) -> serve("id-" + i));

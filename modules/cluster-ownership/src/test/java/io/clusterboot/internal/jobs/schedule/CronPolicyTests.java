@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.internal.jobs.schedule.RunRecord.Progress;
 import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
@@ -110,6 +111,7 @@ class CronPolicyTests {
 	@ParameterizedTest
 	@CsvSource({ "Europe/Berlin, 2026", "America/New_York, 2026", "Australia/Lord_Howe, 2026", "America/Santiago, 2026",
 			"America/Havana, 2026", "Africa/Cairo, 2025", "Antarctica/Troll, 2026", "Pacific/Apia, 2011" })
+	@Tag("slow")
 	void changingOwnersRunWhatADaemonWouldThatPollsTheClock(ZoneId zone, int year) {
 		List<String> fixed = List.of("@daily", "@weekly", "0 0 2 * * *", " 0  30 2 * * ?", "0 45 1,23 * * *",
 				"0 15,45 0-3 * * *", "0 0 2/12 * * *", "0 15 2 ? * 7L");

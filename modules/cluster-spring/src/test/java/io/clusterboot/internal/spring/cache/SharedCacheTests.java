@@ -14,6 +14,7 @@ import io.clusterboot.internal.spring.cache.KeyUse.Loader;
 import io.clusterboot.internal.spring.transactions.TransactionObserver;
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.ArgumentCaptor;
 
@@ -331,6 +332,7 @@ class SharedCacheTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void moreLoadsThanWaitForTheirReviewAllStay() {
 		int keys = 3 * Reviews.CAPACITY / 2;
 		for (int key = 0; key < keys; key++) {
@@ -530,6 +532,7 @@ class SharedCacheTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void readerThatHoldsALockOfTheProviderDoesNotWaitForAReviewThatNeedsIt() throws Exception {
 		this.one.cache().evict("a");
 		pass(BOUND);

@@ -44,6 +44,7 @@ import io.clusterboot.internal.topics.IncompleteMessageException;
 import io.clusterboot.messaging.MessageCodec;
 import org.hibernate.proxy.HibernateProxy;
 import org.hibernate.proxy.LazyInitializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -319,6 +320,7 @@ class ExactJsonCodecTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLargeSetOfObjectsWithoutEqualsArrives() {
 		record Batch(Set<Stamped> all) {
 		}
