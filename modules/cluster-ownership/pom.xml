@@ -14,7 +14,7 @@
 
 	<properties>
 		<!-- Many tests wait for timeouts. -->
-		<forkCount>3</forkCount>
+		<forkCount>2</forkCount>
 	</properties>
 
 	<dependencies>
