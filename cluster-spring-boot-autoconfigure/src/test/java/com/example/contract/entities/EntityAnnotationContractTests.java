@@ -10,6 +10,7 @@ import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -63,12 +64,14 @@ class EntityAnnotationContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void expressionWithoutTheIdGetsItWithAWarning(CapturedOutput output) {
 		assertThat(book("1").title()).isNotEqualTo(book("2").title()).isEqualTo(book("1").title());
 		assertThat(output).containsOnlyOnce("title() gets the id added");
 	}
 
 	@Test
+	@Tag("slow")
 	void keyThatIsTheIdCanBeEvictedByAnotherId() {
 		String page = book("7").page(7);
 		assertThat(this.caches.getCache("pages").get(7, String.class)).isEqualTo(page);
@@ -77,6 +80,7 @@ class EntityAnnotationContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void generatedKeyWithTheIdStaysForOtherBeans(@Autowired Editor editor) {
 		String cover = book("1").cover();
 		assertThat(book("1").cover()).isEqualTo(cover);
@@ -85,12 +89,14 @@ class EntityAnnotationContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void keyWithoutTheIdThatAnotherBeanEvictsIsNotCached(CapturedOutput output) {
 		assertThat(book("1").picture("map")).isNotEqualTo(book("1").picture("map"));
 		assertThat(output).containsOnlyOnce("is not cached");
 	}
 
 	@Test
+	@Tag("slow")
 	void idsThatOccurInAKeyByChanceShareNoEntry() {
 		assertThat(book("12").reader("2026-12-24")).isNotEqualTo(book("24").reader("2026-12-24"));
 		assertThat(book("4").reader("today")).isNotEqualTo(book("5").reader("today"))
@@ -98,6 +104,7 @@ class EntityAnnotationContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void keyWithTheIdFromAnArgumentIsCachedAndMissesNoEviction() {
 		String reader = book("9").author("9");
 		assertThat(book("9").author("9")).isEqualTo(reader);
@@ -106,11 +113,13 @@ class EntityAnnotationContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void idThatReadsDoesNotGetWhatAnotherHasPutUnderTheSameKey() {
 		assertThat(book("1").review(2024)).isNotEqualTo(book("2").rating(2024));
 	}
 
 	@Test
+	@Tag("slow")
 	void keyWithTheIdFromAFieldStays() {
 		String sales = book("9").sales(9);
 		assertThat(book("9").sales(9)).isEqualTo(sales);
@@ -118,17 +127,20 @@ class EntityAnnotationContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void putIntoTheCacheOfOtherBeansKeepsItsKey() {
 		assertThat(book("1").advertise("sale")).isEqualTo(this.caches.getCache("adverts").get("sale", String.class));
 	}
 
 	@Test
+	@Tag("slow")
 	void timerThatMissesItsTransactionWarns(CapturedOutput output) {
 		book("1").lend();
 		await().untilAsserted(() -> assertThat(output).contains("Timers run without a transaction"));
 	}
 
 	@Test
+	@Tag("slow")
 	void cacheResultFailsTheStartOnlyIfItsKeyCannotHaveTheId(CapturedOutput output) {
 		EntityApplications.local(Caches.class, ConstantKey.class)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("the same for all ids"));

@@ -34,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * No id gets the cached result of another, and an eviction finds its entry. Each computed
  * result is unique. The caches store copies and outlast a member, as remote ones do.
  */
+@Tag("slow")
 class EntityCacheKeyContractTests {
 
 	private final ConcurrentMapCacheManager caches = new ConcurrentMapCacheManager();
@@ -44,7 +45,6 @@ class EntityCacheKeyContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void generatorWithoutTheIdSharesNoneOfManyResults() {
 		as("ann", (ann) -> {
 			List<String> first = offersOf(ann);
@@ -55,20 +55,17 @@ class EntityCacheKeyContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void parameterWhoseNameContainsTargetIsNoId() {
 		as("ann", (ann) -> assertThat(ann.route("Oslo")).isEqualTo(ann.route("Oslo")));
 		as("bob", (bob) -> assertThat(bob.route("Oslo")).startsWith("bob"));
 	}
 
 	@Test
-	@Tag("slow")
 	void keyWithTheIdFromInsideAnArgumentIsCachedUntilItsEviction() {
 		as("ann", (ann) -> assertCachedUntilEvictionOf("ann:3", () -> ann.miles(new Month("ann", 3))));
 	}
 
 	@Test
-	@Tag("slow")
 	void generatorThatEncodesTheIdMissesNoEviction() {
 		as("ann", (ann) -> {
 			assertFreshAfterEvictionOf("ANN.card", () -> ann.card()[0]);
@@ -78,7 +75,6 @@ class EntityCacheKeyContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void generatedKeysOfOwnPutsAndEvictionsFindTheirEntries() {
 		as("ann", (ann) -> {
 			String put = ann.renew(1);
@@ -89,7 +85,6 @@ class EntityCacheKeyContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void keyThatBeginsWithTheIdIsTheOnlyOneAndFindsWhatOthersHavePut() {
 		as("ann", (ann) -> {
 			assertThat(Map.of("ann", ann.status(), "ann:bob", ann.gift("ann", "bob")).keySet())
@@ -106,7 +101,6 @@ class EntityCacheKeyContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void anIdThatContinuesAnotherSharesNoResult() {
 		EntityApplications.local(Generators.class, FrequentTraveller.class)
 			.withBean(CacheManager.class, () -> this.caches)

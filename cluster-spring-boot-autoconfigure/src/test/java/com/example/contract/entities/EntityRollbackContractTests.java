@@ -26,6 +26,7 @@ import jakarta.annotation.PreDestroy;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.constraints.Positive;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -116,12 +117,14 @@ class EntityRollbackContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "callback", "thread", "named template", "named operator", "object for a template" })
+	@Tag("slow")
 	void rollbackBeforeAnyChangeKeepsUnsavedFields(String way) {
 		this.basket.rollBackAndAdd(way);
 		assertThat(this.basket.size()).isEqualTo(2);
 	}
 
 	@Test
+	@Tag("slow")
 	void propertyKeepsChangedFieldsAfterARollbackInAnotherBeanOrThread() {
 		new ApplicationContextRunner().withUserConfiguration(Application.class)
 			.withInitializer(PatientDefaults::applyTo)
@@ -139,6 +142,7 @@ class EntityRollbackContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, 1", "false, 1", "true, 10000" })
+	@Tag("slow")
 	void changeDeepInTheFieldsIsDiscardedWithTheTransactionOfAHelper(boolean annotated, int rows,
 			CapturedOutput output) {
 		Ledger ledger = this.entities.get(Ledger.class, annotated + "/" + rows);
@@ -152,6 +156,7 @@ class EntityRollbackContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "steps, 0", "state, 2" })
+	@Tag("slow")
 	void aChangeDuringTheTransactionOfABeanDiscardsOnlyInACallback(String way, int total) {
 		Ledger ledger = this.entities.get(Ledger.class, way);
 		ledger.open(1);
@@ -160,12 +165,14 @@ class EntityRollbackContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void helperThatIsNoBeanKeepsUnchangedFields() {
 		Visits visits = this.entities.get(Visits.class, "plain");
 		assertThat(List.of(visits.checkAndCount(), visits.checkAndCount())).containsExactly(1, 2);
 	}
 
 	@Test
+	@Tag("slow")
 	void helperWhoseCallbackChangesNoFieldKeepsTheInstance() {
 		Ledger ledger = this.entities.get(Ledger.class, "unchanged");
 		ledger.open(100);
@@ -175,12 +182,14 @@ class EntityRollbackContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void templateOfAnotherBeanKeepsAnInstanceThatHasNone() {
 		Tally tally = this.entities.get(Tally.class, "trying");
 		assertThat(List.of(tally.addAndTryOut(), tally.addAndTryOut())).containsExactly(1, 2);
 	}
 
 	@Test
+	@Tag("slow")
 	void nestedTransactionOfAnotherBeanKeepsTheInstance() {
 		Tally tally = this.entities.get(Tally.class, "nesting");
 		assertThat(List.of(tally.addAndNest(false), tally.addAndNest(true), tally.addAndNest(false)))
@@ -189,6 +198,7 @@ class EntityRollbackContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void timersOfADiscardedInstanceAreSetAgainWithoutAFurtherCall(CapturedOutput output) {
 		assertThatIOException().isThrownBy(this.entities.get(Tally.class, "timed")::refuse);
 		await().atMost(Patience.LIMIT).until(() -> this.journal.lines.contains("due"));
@@ -197,12 +207,14 @@ class EntityRollbackContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void declaredExceptionWithARollbackArrivesAndDiscards() {
 		assertThatIOException().isThrownBy(this.basket::addAndThrow);
 		assertThat(this.basket.size()).isZero();
 	}
 
 	@Test
+	@Tag("slow")
 	void reactiveTransactionDiscardsOnlyIfItRollsBack() throws IOException {
 		Tally tally = this.entities.get(Tally.class, "t");
 		assertThat(tally.count(false).block()).isEqualTo(1);
@@ -212,6 +224,7 @@ class EntityRollbackContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void annotatedRetryRunsWithNewlyLoadedFields(CapturedOutput output) {
 		Tally tally = this.entities.get(Tally.class, "retried");
 		assertThat(tally.addAtSecondAttempt(5)).isEqualTo(5);
@@ -222,6 +235,7 @@ class EntityRollbackContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void reactiveRetryIsRefusedAfterARollback(CapturedOutput output) {
 		assertThatExceptionOfType(HandlerFailedException.class)
 			.isThrownBy(this.entities.get(Tally.class, "reactive").addLater(5)::block);
@@ -230,6 +244,7 @@ class EntityRollbackContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void furtherTransactionAfterACaughtRollbackRunsWithAWarning(CapturedOutput output) {
 		this.basket.addAndRollBack("compensation");
 		assertThat(this.journal.lines).contains("noted");
@@ -238,6 +253,7 @@ class EntityRollbackContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void activationMayCatchItsOwnRollback() {
 		Basket existing = this.entities.get(Basket.class, "exists");
 		existing.add(2);
@@ -245,11 +261,13 @@ class EntityRollbackContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void rollbackFailsAnActivation() {
 		assertThatThrownBy(this.entities.get(Basket.class, "undone")::size).hasMessageContaining("has rolled back");
 	}
 
 	@Test
+	@Tag("slow")
 	void timerRunsInTheTransactionOfRunTimer() {
 		this.basket.addAndRollBack("timer");
 		await().until(() -> this.journal.lines.contains("marked"));
@@ -257,6 +275,7 @@ class EntityRollbackContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void refusedArgumentArrivesAsDeclaredAndKeepsTheInstance() {
 		assertThatExceptionOfType(ConstraintViolationException.class).isThrownBy(() -> this.basket.add(-1))
 			.withMessageContaining("add.")
@@ -265,6 +284,7 @@ class EntityRollbackContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void missingConnectionKeepsTheInstance() {
 		assertThatExceptionOfType(HandlerFailedException.class).isThrownBy(this.basket::addOffline)
 			.withMessageContaining("CannotCreateTransactionException");

@@ -39,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * An event follows its reactive transaction, and other reactive code works as without.
  */
+@Tag("slow")
 class ReactiveEventContractTests {
 
 	private static final int STEPS = 10_000;
@@ -63,7 +64,6 @@ class ReactiveEventContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void readOnlyTransactionThatIsCancelledSendsItsEvent() {
 		Shop receiver = this.members.start(Shop.class).getBean(Shop.class);
 		ApplicationContext sender = this.members.start(Shop.class);
@@ -79,7 +79,6 @@ class ReactiveEventContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void eventIsSentAtOnceIfTheHookIsOff() {
 		String off = "clusterboot.transactions.reactor-hook=false";
 		Shop receiver = this.members.start(Shop.class, off).getBean(Shop.class);
@@ -90,7 +89,6 @@ class ReactiveEventContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Shop.class, Catalog.class })
-	@Tag("slow")
 	void chainsThatAreBuiltInALoopFitTheStack(Class<?> application) {
 		ApplicationContext member = this.members.start(application,
 				"clusterboot.cache.names=" + ((application == Catalog.class) ? "items" : ""));
@@ -112,7 +110,6 @@ class ReactiveEventContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aSourceThatIsAppendedRunsAfterADelayedError() {
 		this.members.start(Shop.class);
 		AtomicInteger audits = new AtomicInteger();
@@ -125,7 +122,6 @@ class ReactiveEventContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void automaticContextPropagationDoesNoMoreWork() {
 		AtomicInteger reads = new AtomicInteger();
 		IntSupplier readsOfAChain = () -> {

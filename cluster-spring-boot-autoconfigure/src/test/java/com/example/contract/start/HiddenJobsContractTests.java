@@ -52,6 +52,7 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for jobs in an application of which no bean definition reveals any. */
+@Tag("slow")
 class HiddenJobsContractTests {
 
 	private static final String ROLE = GuardedApplication.ROLE;
@@ -78,7 +79,6 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void guardsALazyBeanFromItsFirstUseUntilItIsDestroyed() {
 		ApplicationContextRunner runner = this.application.withUserConfiguration(Declarations.class);
 		runner.run((context) -> {
@@ -98,14 +98,12 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void guardsTheProductOfAnAnnotatedFactory() {
 		GuardedApplication.assertGuarded(this.application.withUserConfiguration(PollerFactory.class, PollerUser.class),
 				"poller");
 	}
 
 	@Test
-	@Tag("slow")
 	void guardsAJobThatTheApplicationHandsToTheProcessor() {
 		this.application.withUserConfiguration(Restarter.class).run((context) -> {
 			Journal journal = GuardedApplication.journal(context);
@@ -116,7 +114,6 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void guardsAJobThatIsHandedToAFetchedProcessor() {
 		this.application.run((context) -> {
 			context.getBean(ScheduledAnnotationBeanPostProcessor.class)
@@ -126,7 +123,6 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aFetchedProcessorCancelsAJob() {
 		this.application.withUserConfiguration(Declarations.class)
 			.withPropertyValues(GuardedApplication.WITH_ROLE)
@@ -143,7 +139,6 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aFetchedProcessorSchedulesAPlainObject() {
 		this.application.run((context) -> {
 			Journal journal = GuardedApplication.journal(context);
@@ -154,7 +149,6 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aChildContextIsRefusedIfItHidesAJob() {
 		this.application.run((parent) -> new ApplicationContextRunner().withParent(parent)
 			.withUserConfiguration(Declarations.class, Scheduling.class)
@@ -162,7 +156,6 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void usesTheSchedulerOfAConfigurerAndAsksItOnce() {
 		this.application.withUserConfiguration(Configurer.class).run((context) -> {
 			Journal journal = GuardedApplication.journal(context);
@@ -172,7 +165,6 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void runsTheAdviceOfAProxyAndKeepsAListener() {
 		this.application.withBean(BeanNameAutoProxyCreator.class, () -> {
 			BeanNameAutoProxyCreator creator = new BeanNameAutoProxyCreator();
@@ -187,7 +179,6 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void theReportNamesOnlyTheUnguardedMethods() {
 		this.application.withBean(Plain.class)
 
@@ -201,7 +192,6 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void guardsThemAheadOfTime(@TempDir Path directory) throws Exception {
 		assertThat(AheadOfTime.run(HiddenJobsAotApplication.class, directory)).contains("Starting AOT-processed",
 				"The member ran [owned]");

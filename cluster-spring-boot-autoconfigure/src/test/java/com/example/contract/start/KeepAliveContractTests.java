@@ -29,6 +29,7 @@ import org.springframework.test.util.TestSocketUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests which programs without a web server keep running when main has returned. */
+@Tag("slow")
 class KeepAliveContractTests {
 
 	private static final String BATCH = "spring.main.keep-alive=false";
@@ -39,7 +40,6 @@ class KeepAliveContractTests {
 	@ParameterizedTest
 	@ValueSource(classes = { Watcher.class, Reader.class, WithProvider.class, WithOptional.class, WithLazyField.class,
 			WithFactoryMethod.class })
-	@Tag("slow")
 	void aBeanThatListensOrInjectsKeepsItRunning(Class<?> bean) {
 		assertThat(keepsRunning(() -> start(bean))).isTrue();
 	}
@@ -53,19 +53,16 @@ class KeepAliveContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aPublisherKeepsRunning() {
 		assertThat(keepsRunning(() -> start(Unrelated.class).publishEvent(new Measured()))).isTrue();
 	}
 
 	@Test
-	@Tag("slow")
 	void aSubscriberKeepsRunning() {
 		assertThat(keepsRunning(this::subscribe)).isTrue();
 	}
 
 	@Test
-	@Tag("slow")
 	void aProgramThatHasClosedItsSubscriptionEnds() {
 		assertThat(keepsRunning(() -> subscribe().close())).isFalse();
 	}
@@ -76,13 +73,11 @@ class KeepAliveContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aBatchProgramThatPublishesEndsWithTheProperty() {
 		assertThat(keepsRunning(() -> start(WithProvider.class, BATCH).publishEvent(new Measured()))).isFalse();
 	}
 
 	@Test
-	@Tag("slow")
 	void aListenerKeepsRunningDespiteTheProperty() {
 		assertThat(keepsRunning(() -> start(Reader.class, BATCH))).isTrue();
 	}

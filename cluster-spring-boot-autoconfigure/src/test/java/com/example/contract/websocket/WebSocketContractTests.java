@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -260,6 +261,7 @@ class WebSocketContractTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
+	@Tag("slow")
 	void listedPrefixSharesItsDestinationsOrWarnsThatItMissesThem(CapturedOutput output) throws Exception {
 		String prefixes = "clusterboot.websocket.destinations=/local/,/topic,/queue/**";
 		try (Members others = new Members()) {

@@ -106,6 +106,7 @@ class AsyncClusterLockTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aCancellationAtAnyMomentLeavesTheLockFree() throws Exception {
 		assertFree();
 		for (int i = 0; i < 500; i++) {

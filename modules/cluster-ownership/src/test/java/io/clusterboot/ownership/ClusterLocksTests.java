@@ -137,6 +137,7 @@ class ClusterLocksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMemberLeavesWhileOneOfItsThreadsWaitsForALock() throws Exception {
 		ClusterNode first = this.nodes.start();
 		ClusterNode second = this.nodes.start(Duration.ofMinutes(5));
@@ -155,6 +156,7 @@ class ClusterLocksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMemberLeavesWithALockThatItKeepsAfterItsWork() throws Exception {
 		this.nodes.start();
 		ClusterNode second = this.nodes.start(Duration.ofMinutes(5));

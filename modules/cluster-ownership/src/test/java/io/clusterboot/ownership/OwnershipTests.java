@@ -12,6 +12,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.standalone.ClusterNode;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -65,6 +66,7 @@ class OwnershipTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLeaveCommandEndsTheClaimsOfAMember() throws Exception {
 		ClusterNode first = this.nodes.start();
 		ClusterNode second = this.nodes.start();
@@ -101,6 +103,7 @@ class OwnershipTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void membersWithoutClaimsHaveNoThreadForThem() {
 		Set<Thread> before = Thread.getAllStackTraces().keySet();
 		this.nodes.start();
@@ -129,6 +132,7 @@ class OwnershipTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aKeyMovesOnIfItsOwnerFailsToStart() throws Exception {
 		ClusterNode first = this.nodes.start();
 		ClusterNode second = this.nodes.start();
@@ -152,6 +156,7 @@ class OwnershipTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void allMembersSeeWhoOwnsWhat() throws Exception {
 		ClusterNode first = this.nodes.start();
 		ClusterNode second = this.nodes.start();

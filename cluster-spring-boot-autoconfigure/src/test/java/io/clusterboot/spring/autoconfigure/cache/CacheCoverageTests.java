@@ -20,6 +20,7 @@ import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
 import io.clusterboot.internal.spring.cache.ClusterCaches;
 import io.clusterboot.spring.autoconfigure.GenerationContexts;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -66,6 +67,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the start fails if a cache cannot be covered. The applications have no
  * cluster, which is what the start checks last.
  */
+@Tag("slow")
 class CacheCoverageTests {
 
 	private static final String COVERED = "clusterboot.messaging.enabled=false";

@@ -93,6 +93,7 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void listedIdIsNeitherIdleNorEvictedButAnUnlistedOneIs() {
 		this.plant.ids.add("listed");
 		local(Called.class).withPropertyValues("clusterboot.entities.max-instances=2").run((context) -> {
@@ -116,6 +117,7 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void refreshInATransactionFollowsItsCommit() {
 		local(Worker.class, Database.class).run((context) -> {
 			await().until(() -> this.plant.queries.get() == 1);
@@ -137,6 +139,7 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void failedQueryKeepsTheLastListAndIsAProblem() {
 		this.plant.ids.add("a");
 		member(Worker.class).withPropertyValues("interval=100ms").run((context) -> {
@@ -215,6 +218,7 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void failingIdShowsUntilItsRunSucceedsAndStopsNoOther() {
 		this.plant.ids.addAll(List.of("bad", "good"));
 		this.plant.onRun = (id) -> {
@@ -315,6 +319,7 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void restsWhileItsContextIsPaused() {
 		this.plant.ids.add("a");
 		member(Worker.class).run((context) -> {

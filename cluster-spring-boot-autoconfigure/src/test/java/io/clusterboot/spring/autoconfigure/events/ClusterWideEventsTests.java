@@ -156,6 +156,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aReceivedEventIsNotSentAgainButItsFollowUpIs() throws Exception {
 		BlockingQueue<Object> seen = sender.getBean(Publishers.class).seen;
 		sender.publishEvent(new Question());
@@ -165,6 +166,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anEventPrecedesThoseThatItsLocalListenersPublish() {
 		publish("cause");
 		assertThat(received()).containsExactly("cause", "effect");
@@ -207,6 +209,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aRollbackToASavepointDiscardsTheEventsSinceThen() {
 		int nested = TransactionDefinition.PROPAGATION_NESTED;
 		transaction().executeWithoutResult((outer) -> {
@@ -222,6 +225,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void eventsOfEachPhaseOfTheCommitAreSentInOrder() {
 		transaction().executeWithoutResult((status) -> {
 			publish("body");
@@ -273,6 +277,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aTransactionThatJoinsOneThatWasRolledBackSendsOnlyAGap() {
 		rollBack(TransactionDefinition.PROPAGATION_REQUIRED,
 				() -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
@@ -302,6 +307,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aReactiveRollbackDiscardsAPlainEventButNoneOfOtherCode() {
 		Disposable open = TransactionalOperator.create(new ReactiveTransactions())
 			.transactional(Mono.just("lost").doOnNext(ClusterWideEventsTests::publish).then(Mono.never()))
@@ -313,6 +319,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anApplicationWithReactiveTransactionsIsWarnedOnceIfItsStartFoundNoType(CapturedOutput output) {
 		try (AnnotationConfigApplicationContext plain = EventNodes.create(Object.class)) {
 			plain.registerBean(ReactiveTransactions.class, ReactiveTransactions::new);
@@ -323,6 +330,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anEventOrAMessageThatWouldChangeFailsWithItsFieldIfContentIsStrict() {
 		@ClusterWide
 		record Changed(Object id) {
@@ -335,6 +343,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anEventThatCannotTravelFailsBeforeTheCommit() {
 		assertFailsInTransaction(new Note("x".repeat(9_000_000)), Reason.PAYLOAD_TOO_LARGE);
 		assertFailsInTransaction(new Unreadable(Thread::onSpinWait), Reason.NOT_ENCODABLE);
@@ -342,6 +351,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aTransactionThatCommitsAlthoughItsEventFailedSendsAGap() {
 		Runnable caught = () -> assertThatExceptionOfType(UndeliveredException.class)
 			.isThrownBy(() -> sender.publishEvent(new Unreadable(Thread::onSpinWait)));
@@ -354,6 +364,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anErrorHandlerThatHidesTheFailureOfAnEventCausesAGap() {
 		SimpleApplicationEventMulticaster multicaster = sender.getBean(SimpleApplicationEventMulticaster.class);
 		List<Throwable> hidden = new ArrayList<>();
@@ -412,6 +423,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theTraceContinuesInEventsAndTopics() throws Exception {
 		BlockingQueue<String> traces = new LinkedBlockingQueue<>();
 		try (TopicSubscription subscription = receiver.getBean(ClusterTopics.class)
@@ -460,6 +472,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNodeThatLeavesSendsTheEventsOfRunningTransactionsAndFailsLaterOnes() {
 		try (AnnotationConfigApplicationContext other = EventNodes.join(sender, EventNodes.create(Notes.class))) {
 			CompletableFuture<Void> finished = transaction().execute((status) -> {
@@ -558,6 +571,7 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aChildContextThatListensOnlyForGapsReceivesThem() {
 		record Gaps(List<TopicGapEvent> seen) {
 

@@ -117,6 +117,7 @@ class ClusterHealthContributorAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void canBePartOfTheReadinessGroup() {
 		this.contextRunner
 			.withPropertyValues("management.endpoint.health.probes.enabled=true",

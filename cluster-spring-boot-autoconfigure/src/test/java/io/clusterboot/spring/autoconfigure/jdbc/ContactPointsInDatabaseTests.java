@@ -248,6 +248,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void doesNotOverruleTheModeSeeds() {
 		this.withDatabase.withPropertyValues("clusterboot.quorum.mode=seeds")
 			.run((context) -> assertThat(context).getFailure()
@@ -271,6 +272,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void prefersTheWitnessDataSource() {
 		this.withoutNode.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:application"))
 			.withUserConfiguration(JdbcLeaseStoreAutoConfigurationTests.WitnessDatabase.class)
@@ -280,6 +282,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void failsWithoutOneSharedDatabase() {
 		assertFails(this.withoutNode, "Spring Boot creates none in an application with R2DBC");
 		assertFails(this.withDatabase.withBean("other", DataSource.class, () -> this.database),
@@ -291,6 +294,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void failsIfARoutingDataSourceHasNoDefaultTarget() {
 		IsolationLevelDataSourceRouter routing = new IsolationLevelDataSourceRouter();
 		routing.setTargetDataSources(Map.of("ISOLATION_SERIALIZABLE", this.database));
@@ -298,6 +302,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void createsNoTableBeforeTheLifecycleStarts() {
 		this.runner.withBean(DataSource.class, () -> this.database)
 			.withBean("lifecycleProcessor", DefaultLifecycleProcessor.class, () -> new DefaultLifecycleProcessor() {
@@ -316,6 +321,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void leavesTheTablesOfASchemaToAMigration() {
 		this.jdbc.execute("CREATE SCHEMA shop");
 		ApplicationContextRunner always = this.withDatabase.withPropertyValues("clusterboot.jdbc.schema=SHOP");
@@ -327,6 +333,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void refusesASchemaThatIsNotAName() {
 		this.withDatabase.withPropertyValues("clusterboot.jdbc.schema=\"shop\"")
 			.run((context) -> assertThat(context).getFailure()

@@ -145,6 +145,7 @@ class ClusterTasksTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("slow")
 	void actuatorShowsEachKind(boolean enabled) {
 		with(this.application, ClusterTasksTests::scheduleEachKind).withPropertyValues("clusterboot.enabled=" + enabled)
 			.run((context) -> {
@@ -231,6 +232,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aSubclassOfATriggerIsAsked() {
 		with(this.application, (registrar, journal) -> ClusterTasks.onOneMember("invoices")
 			.schedule(registrar, new CronTask(() -> journal.add("run"), new CronTrigger(NEVER) {
@@ -242,6 +244,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aRunIsInterruptedAfterItsLongestTime() {
 		with(this.application,
 				(registrar, journal) -> ClusterTasks.onOneMember("invoices")
@@ -259,6 +262,7 @@ class ClusterTasksTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("slow")
 	void aTaskUsesTheSchedulerThatIsSetAfterIt(boolean enabled) {
 		ScheduledExecutorService executor = Executors
 			.newSingleThreadScheduledExecutor(new CustomizableThreadFactory("chosen-"));
@@ -302,6 +306,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aCancelledTaskLeavesItsNameToAnotherRole() {
 		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
 		ClusterTasks invoices = ClusterTasks.onOneMember("invoices");
@@ -315,6 +320,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aTaskThatReplacesItselfRemainsAJob() {
 		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
 		ClusterTasks invoices = ClusterTasks.onOneMember("invoices");
@@ -348,6 +354,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theDelayOfASingleRunThatIsScheduledAgainBeginsAnew() {
 		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
 		Duration delay = Duration.ofDays(1);
@@ -365,6 +372,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void inATestSliceEachKindIsAnOrdinaryTask() {
 		try (ConfigurableApplicationContext slice = new SpringApplicationBuilder(Scheduling.class, Journal.class,
 				Configurer.class)
@@ -378,6 +386,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theTaskOfAParentWithoutTheClusterIsRefused() {
 		ApplicationContextRunner outside = new ApplicationContextRunner().withBean(Journal.class)
 			.withUserConfiguration(Scheduling.class)
@@ -408,6 +417,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aTaskThatCouldNotBeScheduledLeavesItsNameFree() {
 		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
 		ClusterTasks invoices = ClusterTasks.onOneMember("invoices");
@@ -423,6 +433,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNameIsRefusedIfATaskOrAnAnnotationHasIt() {
 		assertRefused(with(this.application, (registrar, journal) -> {
 			ClusterTasks.onOneMember("invoices").schedule(registrar, idle());
@@ -432,6 +443,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void badOptionsAndTasksAreRefused() {
 		assertThatIllegalArgumentException().isThrownBy(() -> ClusterTasks.onOneMember(" "));
 		assertThatIllegalArgumentException().isThrownBy(() -> ClusterTasks.onOneMember("x".repeat(256)));
@@ -444,6 +456,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aTaskThatCannotBeGuardedIsRefused() {
 		assertRefused(withTask(this.application, idle()).withPropertyValues("clusterboot.messaging.enabled=false"),
 				"has no Ownership");
@@ -459,6 +472,7 @@ class ClusterTasksTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
+	@Tag("slow")
 	void aTaskCountsForTheWarningsOfTheStart(CapturedOutput output) {
 		withTask(this.application, idle()).withBean(EarlyCheck.class)
 			.run((context) -> assertThat(output.getAll().lines())
@@ -469,6 +483,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aConfigurerWithoutSuchTasksKeepsWhatItHad() {
 		with(this.application, (registrar, journal) -> registrar.addFixedDelayTask(() -> journal.add("run"), OFTEN))
 			.withPropertyValues("clusterboot.messaging.enabled=false")
@@ -481,6 +496,7 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theConfigurerOfObservationsAddsNoBean() {
 		this.application
 			.withConfiguration(AutoConfigurations.of(ObservationAutoConfiguration.class,

@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Tests a client whose interface and classes differ from those of the service.
  */
 @SuppressWarnings("SameNameButDifferent") // classes travel by their simple names
+@Tag("slow")
 class ChangedServiceTests {
 
 	@Test
@@ -37,13 +38,11 @@ class ChangedServiceTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void unreadableArgumentsAreCertainlyNotHandled() {
 		run((depot) -> assertEachKindIsMalformed(depot, new Client.Parcel("heavy"), false));
 	}
 
 	@Test
-	@Tag("slow")
 	void anUnreadableAnswerMayBeHandled() {
 		run((depot) -> assertEachKindIsMalformed(depot, new Client.Parcel(String.valueOf(Long.MAX_VALUE)), true));
 	}
@@ -58,7 +57,6 @@ class ChangedServiceTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aSubclassArrivesAsTheClosestDeclaredException() {
 		run((depot) -> {
 			assertThatThrownBy(() -> depot.fail("file")).isExactlyInstanceOf(IOException.class).hasMessage("file");

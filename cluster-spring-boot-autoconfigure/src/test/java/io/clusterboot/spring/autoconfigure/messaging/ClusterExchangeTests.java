@@ -69,6 +69,7 @@ class ClusterExchangeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aDeclaredExceptionOfTheServiceCanBeCaught() {
 		TwoNodes.run(this.caller, this.pricing,
 				(one, two) -> assertThatExceptionOfType(SoldOutException.class)
@@ -154,6 +155,7 @@ class ClusterExchangeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void fluxReturnsAllElements() {
 		TwoNodes.run(this.caller, this.pricing, (one, two) -> {
 			Flux<Quote> quotes = one.getBean(Prices.class).many("A", 3);

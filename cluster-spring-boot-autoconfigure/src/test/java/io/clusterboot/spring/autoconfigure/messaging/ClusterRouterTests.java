@@ -16,6 +16,7 @@ import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterRouter;
 import io.clusterboot.spring.ClusterRouterFactory;
 import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -86,6 +87,7 @@ class ClusterRouterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void routerCanSendToThisNodeOnly() {
 		ApplicationContextRunner first = this.node.withPropertyValues("clusterboot.routers.who.locality=local");
 		TwoNodes.run(first, this.node,
@@ -102,6 +104,7 @@ class ClusterRouterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void messageWaitsForTheFirstMember() {
 		ApplicationContextRunner first = TwoNodes.runner()
 			.withPropertyValues("clusterboot.routers.who.role=pricing", "clusterboot.routers.who.await-members=1m");

@@ -24,6 +24,7 @@ import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.ImportClusterServices;
 import io.clusterboot.spring.MemberTarget;
 import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Flux;
@@ -44,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * Tests that arguments and answers arrive as services and listeners declare them. A
  * message to the member itself is encoded like any other.
  */
+@Tag("slow")
 class DeclaredTypesTests {
 
 	private static final Duration TIMEOUT = Patience.LIMIT;

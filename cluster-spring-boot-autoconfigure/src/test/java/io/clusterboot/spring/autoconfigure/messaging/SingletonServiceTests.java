@@ -17,6 +17,7 @@ import io.clusterboot.spring.ImportClusterServices;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Flux;
@@ -73,6 +74,7 @@ class SingletonServiceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void withoutAChoiceEachInstanceAnswersAndTheLogWarns(CapturedOutput output) {
 		this.runner.withBean(Porter.class).run((context) -> {
 			assertThat(context.getBean(Door.class).isOpen()).isFalse();
@@ -81,6 +83,7 @@ class SingletonServiceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aBeanThatRunsOnEachMemberFailsTheStartUnlessATestHasRegisteredIt() {
 		this.runner.withBean(PlainClerk.class)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("@OnOneMember"));
@@ -89,6 +92,7 @@ class SingletonServiceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aBeanThatGetsTheLocalInstanceInsteadOfAClientIsNamed(CapturedOutput output) {
 		this.runner.withBean(Clerk.class)
 			.withBean("visitor", Visitor.class)

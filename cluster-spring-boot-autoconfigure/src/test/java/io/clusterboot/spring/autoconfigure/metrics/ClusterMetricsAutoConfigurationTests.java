@@ -33,6 +33,7 @@ class ClusterMetricsAutoConfigurationTests {
 		.withBean(FakeCluster.class, () -> this.cluster);
 
 	@Test
+	@Tag("slow")
 	void metersShowTheCurrentState() {
 		this.contextRunner.withBean(MeterRegistry.class, SimpleMeterRegistry::new).run((context) -> {
 			MeterRegistry registry = context.getBean(MeterRegistry.class);

@@ -26,6 +26,7 @@ import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterRegistry;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.FactoryBean;
@@ -106,6 +107,7 @@ class ReplicaChecksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void oneLineMendsAllCachesThatAreNotAccepted() {
 		this.caching
 			.withPropertyValues("clusterboot.cache.names=stock",
@@ -129,6 +131,7 @@ class ReplicaChecksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void manyCachesGetAPatternAndOneThatCannotBeCoveredGetsItsReason() {
 		this.caching.run((context) -> {
 			CaffeineCacheManager manager = context.getBean(CaffeineCacheManager.class);
@@ -141,6 +144,7 @@ class ReplicaChecksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void namesACacheThatAPatternMatchesAndCannotCover() {
 		this.caching.withBean(FinalCaches.class).withPropertyValues("clusterboot.cache.names=*").run((context) -> {
 			context.getBean(CaffeineCacheManager.class)
@@ -153,6 +157,7 @@ class ReplicaChecksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void namesLocalRateLimiters() {
 		RateLimiterRegistry registry = RateLimiterRegistry.ofDefaults();
 		this.runner.withBean(RateLimiterRegistry.class, () -> registry)
@@ -169,6 +174,7 @@ class ReplicaChecksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void namesTheLocalStoreOfAGateway() {
 		this.runner
 			.withBean("store", AsyncProxyManager.class,
@@ -180,6 +186,7 @@ class ReplicaChecksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void createsNoBeanAndReportsACheckThatFails() {
 		BeanDefinitionCustomizer lazy = (bean) -> bean.setLazyInit(true);
 		this.caching.withBean("lazy", CacheManager.class, ConcurrentMapCacheManager::new, lazy)
@@ -212,6 +219,7 @@ class ReplicaChecksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void strictReportFailsALazyContextBeforeAnythingStarts() {
 		Consumer consumer = new Consumer();
 		ApplicationContextRunner strict = this.caching.withBean(Jobs.class)

@@ -58,6 +58,7 @@ import static org.mockito.Mockito.verifyNoInteractions;
  * Tests what the replica report says about the tasks of configurers, about Quartz, and
  * about work that belongs on each member.
  */
+@Tag("slow")
 class ScheduleChecksTests {
 
 	private static final String NEVER = "0 0 2 29 2 *";
@@ -99,7 +100,6 @@ class ScheduleChecksTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	@Tag("slow")
 	void strictReportFailsBeforeAnythingIsScheduled(boolean job) {
 		TaskScheduler scheduler = mock(TaskScheduler.class, CALLS_REAL_METHODS);
 		AtomicInteger calls = new AtomicInteger();
@@ -119,7 +119,6 @@ class ScheduleChecksTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	@Tag("slow")
 	void strictReportPassesTasksThatAreMarkedDisabledOrOfSpring(boolean job) {
 		configuring(job, (tasks) -> {
 			new LocalFiles().configureTasks(tasks);
@@ -131,7 +130,6 @@ class ScheduleChecksTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	@Tag("slow")
 	void taskThatFollowsTheAdviceIsNoItem(boolean job) {
 		CronTask task = new CronTask(new Mails(), NEVER);
 		configuring(job, (registrar) -> ClusterTasks.onOneMember("name").schedule(registrar, task))
@@ -142,7 +140,6 @@ class ScheduleChecksTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	@Tag("slow")
 	void scheduledMethodOfAnEntityIsNoItem(boolean job) {
 		CountDownLatch runs = new CountDownLatch(1);
 		configuring(job, new LocalFiles()).withBean(Partition.class)
@@ -157,7 +154,6 @@ class ScheduleChecksTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void anotherItemThatAppearsLateDoesNotFailTheStart() {
 		ConcurrentMapCacheManager caches = new ConcurrentMapCacheManager();
 		configuring(false, (tasks) -> {
@@ -169,7 +165,6 @@ class ScheduleChecksTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void adviceForAJobSaysWhenNotToFollowIt() {
 		this.runner.withBean(Buffer.class).withBean(Positions.class).withBean(Reminders.class).run((context) -> {
 			String id = "job:" + Reminders.class.getName() + ".send";
@@ -181,7 +176,6 @@ class ScheduleChecksTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { BothOnAMethod.class, OneOnTheClass.class, EachOnTheClass.class, BothOnABean.class })
-	@Tag("slow")
 	void bothAnnotationsFailTheStart(Class<?> type) {
 		this.runner.withBean(Buffer.class)
 			.withBean(type)
@@ -191,7 +185,6 @@ class ScheduleChecksTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void strictReportFailsForTriggersOfQuartzInMemory() {
 		ApplicationContextRunner strict = quartz(ScheduleChecksTests::addTrigger);
 		strict.run((context) -> assertThat(context).getFailure()
@@ -201,7 +194,6 @@ class ScheduleChecksTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void quartzIsNoItemUntilItRunsAndHasATrigger() {
 		quartz((factory) -> factory.setStartupDelay(0)).run((context) -> {
 			assertThat(openIds(context)).isEmpty();
@@ -221,14 +213,12 @@ class ScheduleChecksTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void mockOfASchedulerIsNoItem() {
 		this.runner.withBean(Scheduler.class, () -> mock(Scheduler.class))
 			.run((context) -> assertThat(openIds(context)).isEmpty());
 	}
 
 	@Test
-	@Tag("slow")
 	void quartzOnOneMemberIsNoItem() {
 		this.runner.withBean(OwnedQuartz.class)
 			.withPropertyValues(STRICT)

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link Watchdog}.
  */
+@Tag("slow")
 class WatchdogTests {
 
 	private final BlockingQueue<String> steps = new LinkedBlockingQueue<>();
@@ -45,7 +46,6 @@ class WatchdogTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void restsWithoutWork() throws InterruptedException {
 		try (Watchdog watchdog = new Watchdog()) {
 			watchdog.configure(WatchdogSettings.DEFAULT, (problems) -> this.steps.add("end"));

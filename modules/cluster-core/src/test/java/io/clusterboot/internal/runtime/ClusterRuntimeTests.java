@@ -291,6 +291,7 @@ class ClusterRuntimeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aRemovedNodeRejoinsWithANewIncarnation() throws Exception {
 		this.behaviour = (engine, input) -> {
 			if (input instanceof Input.Start && engine.previous.contacts().isEmpty()) {

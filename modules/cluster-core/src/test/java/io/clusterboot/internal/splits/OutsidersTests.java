@@ -20,6 +20,7 @@ import io.clusterboot.internal.joining.Response;
 import io.clusterboot.internal.joining.SignsOfLife;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.splits.ContactPointRegistry.Entry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -152,6 +153,7 @@ class OutsidersTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void noAlarmWhileProcessesCrashOrLeaveAndAreReplacedAtTheSameAddress() {
 		SplittableRandom random = new SplittableRandom(55);
 		for (int process = 0; process < 500; process++) {

@@ -94,6 +94,7 @@ class HostileMessageTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void otherMembersAreServedWhileAPeerSendsBrokenMessages() throws Exception {
 		NodeId hostile = this.nodes.add().id();
 		this.nodes.awaitUp(3);

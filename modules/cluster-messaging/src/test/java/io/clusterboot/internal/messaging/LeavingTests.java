@@ -63,6 +63,7 @@ class LeavingTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLeavingMemberWaitsUntilItsSentMessagesAreHandled() throws Exception {
 		CountDownLatch later = new CountDownLatch(1);
 		AtomicInteger handled = new AtomicInteger();
@@ -109,6 +110,7 @@ class LeavingTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLeavingMemberWaitsForAHandlerOnlyUntilTheTimeout() throws Exception {
 		CountDownLatch never = new CountDownLatch(1);
 		AtomicInteger handled = new AtomicInteger();

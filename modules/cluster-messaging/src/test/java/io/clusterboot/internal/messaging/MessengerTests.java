@@ -22,6 +22,7 @@ import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -381,6 +382,7 @@ class MessengerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aBlockingSenderWaitsForRoomInTheQueueAndLosesNoMessage() {
 		CountDownLatch later = new CountDownLatch(1);
 		Queue<Integer> handled = new ConcurrentLinkedQueue<>();
@@ -403,6 +405,7 @@ class MessengerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aBlockingSenderFailsAfterTheTimeoutIfTheQueueStaysFull() {
 		CountDownLatch never = new CountDownLatch(1);
 		try (Nodes nodes = new Nodes(2, blocking(Duration.ofMillis(300)))) {

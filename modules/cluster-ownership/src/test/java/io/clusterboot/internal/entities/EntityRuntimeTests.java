@@ -166,6 +166,7 @@ class EntityRuntimeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNodeThatHasLeftGetsTheAnswersToItsCalls() {
 		Node host = this.nodes.startHost();
 		Node caller = this.nodes.startCaller();

@@ -22,6 +22,7 @@ import io.clusterboot.internal.jobs.v1.JobDescription;
 import io.clusterboot.internal.jobs.v1.JobOutcome;
 import io.clusterboot.internal.jobs.v1.JobRelation;
 import io.clusterboot.internal.jobs.v1.JobRunState;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -215,6 +216,7 @@ class JobBoardTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void allMembersEndWithTheWholeHistoryDespiteLostMessagesAndReplacedMembers() {
 		for (int seed = 0; seed < 100; seed++) {
 			Random random = new Random(seed);

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -151,6 +152,7 @@ class ClosedLockTests {
 	/** Attempts give up long before a check would end by its timeout. */
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4 })
+	@Tag("slow")
 	void noOrderOrRepetitionOfMessagesMakesAnEndedHoldTheReason(int seed) {
 		Random random = new Random(seed);
 		Map<Processes.Process, Attempt> attempts = new HashMap<>();

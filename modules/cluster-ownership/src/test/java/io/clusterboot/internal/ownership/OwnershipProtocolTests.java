@@ -368,6 +368,7 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLeaderUsesNoTokenAboveItsLimitAndAsksForMoreInTime() {
 		Processes.Process process = this.processes.get(2);
 		long limit = this.processes.term().number() + 70_000;

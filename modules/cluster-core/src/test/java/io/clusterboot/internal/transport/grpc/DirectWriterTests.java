@@ -128,6 +128,7 @@ class DirectWriterTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("slow")
 	void fullSocketNeitherBlocksASenderNorLosesWhatItHasTaken(boolean secure) throws Exception {
 		try (Talk talk = talk(secure, (server) -> server.withOption(ChannelOption.SO_RCVBUF, 1),
 				(channel) -> channel.withOption(ChannelOption.SO_SNDBUF, 1))
@@ -270,6 +271,7 @@ class DirectWriterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void sendersKeepNoDirectMemory() throws Exception {
 		BufferPoolMXBean direct = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)
 			.stream()
@@ -296,6 +298,7 @@ class DirectWriterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void leavesTheWritingToGrpcIfDisabledOrWithAMemberOfTheFirstRelease() throws Exception {
 		try (Talk disabled = talk(false); Talk first = talk(false).open(0)) {
 			disabled.dialling.transport.disableDirectWrites();

@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 class ResourceTests {
 
 	@Test
+	@Tag("slow")
 	void transportsShareThreadsThatEndWithTheLastTransport() throws InterruptedException {
 		List<Peer> peers = new ArrayList<>();
 		try {

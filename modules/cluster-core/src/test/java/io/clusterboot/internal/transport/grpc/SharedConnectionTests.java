@@ -90,6 +90,7 @@ class SharedConnectionTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void conversationThatIsNotReadDelaysNoOtherStream() throws Exception {
 		Link link = link();
 		Ends unread = converse(false);
@@ -105,6 +106,7 @@ class SharedConnectionTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void frameOfALinkOvertakesTheMessagesThatWait() throws Exception {
 		Link link = link();
 		Ends bulk = converse(true);

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.entities.EntityIds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,6 +39,7 @@ class SpreadTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aPlanThatIsCarriedOutStays() {
 		for (int round = 0; round < 100; round++) {
 			IdList ids = randomIds(this.random.nextInt(2000));

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.clusterboot.internal.jobs.schedule.RunRecord.Progress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -319,6 +320,7 @@ class RunLedgerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aReleasedOwnerCanSaveTheCheckpointWheneverItsOwnFormFits() {
 		this.next = NextOwner.ANY_BUILD;
 		for (int tenants = 1; tenants <= 130; tenants += 3) {

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +130,7 @@ class OwnSeedSearchTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "10.0.0.9" })
+	@Tag("slow")
 	void waitsUntilTheNameOfTheMachineLeadsToIt(String outdated) {
 		this.machine.named("shop-0.nodes.prod.svc").resolve("shop-0.nodes", outdated);
 		CompletableFuture<NodeAddress> found = CompletableFuture.supplyAsync(() -> find("shop-1.nodes shop-0.nodes"));
