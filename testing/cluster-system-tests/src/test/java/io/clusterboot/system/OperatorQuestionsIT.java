@@ -56,6 +56,7 @@ import static org.awaitility.Awaitility.await;
  * clusterctl.
  */
 @Tag("slow")
+@Tag("alone")
 class OperatorQuestionsIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
