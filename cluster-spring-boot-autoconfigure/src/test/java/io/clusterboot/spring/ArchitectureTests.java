@@ -29,7 +29,7 @@ class ArchitectureTests {
 
 	@Test
 	void packagesHaveNoCycles() {
-		slices().matching("io.clusterboot.(**)").should().beFreeOfCycles().allowEmptyShould(true).check(SPRING_CLASSES);
+		slices().matching("io.clusterboot.(**)").should().beFreeOfCycles().check(SPRING_CLASSES);
 	}
 
 	@Test

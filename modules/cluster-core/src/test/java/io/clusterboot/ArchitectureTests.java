@@ -203,7 +203,7 @@ class ArchitectureTests {
 	}
 
 	private static void check(ArchRule rule) {
-		rule.allowEmptyShould(true).check(ENGINE);
+		rule.check(ENGINE);
 	}
 
 }
