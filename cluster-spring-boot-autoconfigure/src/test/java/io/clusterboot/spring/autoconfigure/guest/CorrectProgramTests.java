@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
@@ -34,8 +35,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Checks that {@link RandomProgram correct programs} get the same results in a cluster as
  * without one, and those of a {@link Deviations model}, with bounded loads and memory.
- * {@code -Dprograms.seed} repeats a run, and {@code -Dprograms.count} sets the number of
- * programs.
+ * {@code -Dprograms.seed} chooses the first, and {@code -Dprograms.count} sets the number
+ * of programs.
  */
 @Tag("slow")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -58,6 +59,13 @@ class CorrectProgramTests {
 	void stop() {
 		this.started.forEach(ConfigurableApplicationContext::close);
 		this.started.clear();
+	}
+
+	@Tag("long")
+	@ParameterizedTest(name = "-Dprograms.seed={0}")
+	@ValueSource(longs = { 3, 4, 5, 6, 7, 8 })
+	void furtherProgramsKeepTheirResults(long seed) throws InterruptedException {
+		theClusterChangesNoResult(seed);
 	}
 
 	@ParameterizedTest(name = "-Dprograms.seed={0}")
