@@ -56,7 +56,8 @@ class MixedGrpcFailureAnalyzer extends AbstractFailureAnalyzer<LinkageError> {
 		description.append("%nThe start has failed with %s".formatted(cause));
 		return new FailureAnalysis(description.toString(),
 				("Give all parts one version: import io.grpc:grpc-bom:%s as the first entry of dependencyManagement in Maven, "
-						+ "or as a platform in Gradle. Remove any version that you have set for a single part.")
+						+ "or as a platform in Gradle. Remove any version that you have set for a single part. "
+						+ "If a class is then still missing, add the part that contains it.")
 					.formatted(parts.lastKey()),
 				cause);
 	}

@@ -66,7 +66,7 @@ class MixedGrpcFailureAnalyzerTests {
 	void listsThePartsAndAdvisesTheNewestVersion(Throwable error) throws IOException {
 		FailureAnalysis analysis = analyze(error, MIXED);
 		assertThat(analysis.getDescription()).contains("1.76.0: grpc-api, grpc-core", "1.100.1: grpc-netty");
-		assertThat(analysis.getAction()).contains("io.grpc:grpc-bom:1.100.1");
+		assertThat(analysis.getAction()).contains("io.grpc:grpc-bom:1.100.1", "add the part");
 	}
 
 	@ParameterizedTest
