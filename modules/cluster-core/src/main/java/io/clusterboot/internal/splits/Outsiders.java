@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.clusterboot.ClusterId;
@@ -364,10 +365,13 @@ final class Outsiders {
 	 * The same, but a new member counts as outside until its first messages have arrived.
 	 * No time is sure to suffice for that, because a process that starts is busy.
 	 * @param receivedAsOf the time as of which the messages of all members have arrived
+	 * @param publishes whether a member may have sent any
 	 */
-	long wholeAsOf(long now, long receivedAsOf) {
-		return this.joins.values()
+	long wholeAsOf(long now, long receivedAsOf, Predicate<NodeId> publishes) {
+		return this.joins.keySet()
 			.stream()
+			.filter(publishes)
+			.map(this.joins::get)
 			.filter((join) -> join.at() >= receivedAsOf)
 			.mapToLong(Join::outsideSince)
 			.reduce(wholeAsOf(now), Math::min);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -14,6 +15,7 @@ import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.DeputyLeaseStore.Reading;
 import io.clusterboot.LoadChangedEvent;
+import io.clusterboot.Member;
 import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
@@ -245,17 +247,19 @@ public final class SplitWatch {
 
 	/** Returns for how long a node may have been running outside this group. */
 	public Duration outsiderAge() {
-		return outsiderAge(() -> Duration.ZERO);
+		return outsiderAge(() -> Duration.ZERO, (member) -> false);
 	}
 
 	/**
 	 * The same, but a new member counts until its first messages have arrived.
 	 * @param lag how long ago the messages of all members had arrived. It is read after
 	 * the clock, so that a pause in between proves no arrival
+	 * @param publishes whether a member may have sent any
 	 */
-	public synchronized Duration outsiderAge(Supplier<Duration> lag) {
+	public synchronized Duration outsiderAge(Supplier<Duration> lag, Predicate<Member> publishes) {
 		long now = update();
-		long asOf = (this.rival != null) ? this.startedAt : this.outsiders.wholeAsOf(now, now - lag.get().toMillis());
+		long asOf = (this.rival != null) ? this.startedAt : this.outsiders.wholeAsOf(now, now - lag.get().toMillis(),
+				(id) -> this.state.get().member(id).filter(publishes).isPresent());
 		return Duration.ofMillis(now - asOf + (this.looksUp ? lookupIntervalMs() + LOOKUP_MS : 0));
 	}
 

@@ -76,8 +76,8 @@ class OutsidersTests {
 		row("a", 0);
 		pass(ALONE, 5000);
 		pass(TOGETHER, 2000);
-		assertThat(this.outsiders.wholeAsOf(this.now, 5000)).isZero();
-		assertThat(this.outsiders.wholeAsOf(this.now, 5001)).isEqualTo(this.now);
+		assertThat(this.outsiders.wholeAsOf(this.now, 5000, (id) -> true)).isZero();
+		assertThat(this.outsiders.wholeAsOf(this.now, 5001, (id) -> true)).isEqualTo(this.now);
 		assertWhole();
 		assertThat(this.outsiders.losses()).isZero();
 	}

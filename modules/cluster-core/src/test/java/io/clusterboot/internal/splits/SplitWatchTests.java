@@ -127,8 +127,11 @@ class SplitWatchTests {
 			.build();
 		assertThat(this.watch.isWhole()).isTrue();
 		long now = this.clock.addAndGet(2500);
-		assertThat(this.watch.outsiderAge(() -> Duration.ofMillis(2501))).isGreaterThan(Duration.ofMillis(now));
-		assertThat(this.watch.outsiderAge(() -> Duration.ofMillis(2499))).isEqualTo(usual);
+		assertThat(this.watch.outsiderAge(() -> Duration.ofMillis(2501), (member) -> true))
+			.isGreaterThan(Duration.ofMillis(now));
+		assertThat(this.watch.outsiderAge(() -> Duration.ofMillis(2499), (member) -> true)).isEqualTo(usual);
+		assertThat(this.watch.outsiderAge(() -> Duration.ofMillis(2501), (member) -> false)).as("without topics")
+			.isEqualTo(usual);
 		assertThat(this.watch.losses()).isZero();
 	}
 

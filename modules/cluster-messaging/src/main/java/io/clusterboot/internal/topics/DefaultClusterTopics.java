@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.Member;
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -76,6 +77,10 @@ public final class DefaultClusterTopics implements ClusterTopics, AutoCloseable 
 			.filter((node) -> !node.initialMetadata().containsKey(TopicProtocol.FLAG)
 					&& Limits.metadataBytes(node.initialMetadata()) < Limits.METADATA_BYTES / 2)
 			.ifPresent((node) -> node.putInitialMetadata(TopicProtocol.UNUSED));
+	}
+
+	public static boolean isUsedBy(Member member) {
+		return TopicProtocol.usesTopics(member);
 	}
 
 	@Override

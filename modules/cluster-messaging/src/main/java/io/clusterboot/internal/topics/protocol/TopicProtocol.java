@@ -739,6 +739,10 @@ public final class TopicProtocol {
 		return Map.of(FLAG, Long.toHexString(process));
 	}
 
+	public static boolean usesTopics(Member member) {
+		return processOf(member).isPresent();
+	}
+
 	private static OptionalLong processOf(Member member) {
 		String flag = member.metadata().get(FLAG);
 		boolean valid = flag != null && !flag.isEmpty() && flag.length() <= 16

@@ -323,7 +323,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 		}
 		long now = System.nanoTime();
 		long received = receivedAsOfNanos();
-		Duration outside = split.outsiderAge(() -> Duration.ofNanos(System.nanoTime() - received));
+		Duration outside = split.outsiderAge(() -> Duration.ofNanos(System.nanoTime() - received),
+				DefaultClusterTopics::isUsedBy);
 		return now - Math.max(now - received, outside.toNanos());
 	}
 
