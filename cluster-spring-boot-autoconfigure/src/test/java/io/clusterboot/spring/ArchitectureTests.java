@@ -70,7 +70,7 @@ class ArchitectureTests {
 	@Test
 	void onlyTheseClassesReadTheStack() {
 		assertThat(classesThatAccess("java\\.lang\\.StackWalker\\.getInstance|.*\\.getStackTrace"))
-			.isSubsetOf("ApplicationLaunch", "EntityCode");
+			.isSubsetOf("ApplicationLaunch", "EntityCode", "MixedGrpcFailureAnalyzer");
 	}
 
 	/** One runs only at build time, the others only for caches. */
