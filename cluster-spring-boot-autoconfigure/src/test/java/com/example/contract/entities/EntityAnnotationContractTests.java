@@ -65,6 +65,7 @@ class EntityAnnotationContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void expressionWithoutTheIdGetsItWithAWarning(CapturedOutput output) {
 		assertThat(book("1").title()).isNotEqualTo(book("2").title()).isEqualTo(book("1").title());
 		assertThat(output).containsOnlyOnce("title() gets the id added");
@@ -72,6 +73,7 @@ class EntityAnnotationContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void keyThatIsTheIdCanBeEvictedByAnotherId() {
 		String page = book("7").page(7);
 		assertThat(this.caches.getCache("pages").get(7, String.class)).isEqualTo(page);
@@ -81,6 +83,7 @@ class EntityAnnotationContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void generatedKeyWithTheIdStaysForOtherBeans(@Autowired Editor editor) {
 		String cover = book("1").cover();
 		assertThat(book("1").cover()).isEqualTo(cover);
@@ -90,6 +93,7 @@ class EntityAnnotationContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void keyWithoutTheIdThatAnotherBeanEvictsIsNotCached(CapturedOutput output) {
 		assertThat(book("1").picture("map")).isNotEqualTo(book("1").picture("map"));
 		assertThat(output).containsOnlyOnce("is not cached");
@@ -97,6 +101,7 @@ class EntityAnnotationContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void idsThatOccurInAKeyByChanceShareNoEntry() {
 		assertThat(book("12").reader("2026-12-24")).isNotEqualTo(book("24").reader("2026-12-24"));
 		assertThat(book("4").reader("today")).isNotEqualTo(book("5").reader("today"))
@@ -105,6 +110,7 @@ class EntityAnnotationContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void keyWithTheIdFromAnArgumentIsCachedAndMissesNoEviction() {
 		String reader = book("9").author("9");
 		assertThat(book("9").author("9")).isEqualTo(reader);
@@ -114,12 +120,14 @@ class EntityAnnotationContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void idThatReadsDoesNotGetWhatAnotherHasPutUnderTheSameKey() {
 		assertThat(book("1").review(2024)).isNotEqualTo(book("2").rating(2024));
 	}
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void keyWithTheIdFromAFieldStays() {
 		String sales = book("9").sales(9);
 		assertThat(book("9").sales(9)).isEqualTo(sales);
@@ -128,12 +136,14 @@ class EntityAnnotationContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void putIntoTheCacheOfOtherBeansKeepsItsKey() {
 		assertThat(book("1").advertise("sale")).isEqualTo(this.caches.getCache("adverts").get("sale", String.class));
 	}
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void timerThatMissesItsTransactionWarns(CapturedOutput output) {
 		book("1").lend();
 		await().untilAsserted(() -> assertThat(output).contains("Timers run without a transaction"));
@@ -141,6 +151,7 @@ class EntityAnnotationContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void cacheResultFailsTheStartOnlyIfItsKeyCannotHaveTheId(CapturedOutput output) {
 		EntityApplications.local(Caches.class, ConstantKey.class)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("the same for all ids"));

@@ -35,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * result is unique. The caches store copies and outlast a member, as remote ones do.
  */
 @Tag("slow")
+@Tag("patient")
 class EntityCacheKeyContractTests {
 
 	private final ConcurrentMapCacheManager caches = new ConcurrentMapCacheManager();

@@ -140,6 +140,7 @@ class EntityContextContractTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	@Tag("slow")
+	@Tag("patient")
 	void monoTakesTheContextOfEachSubscriber(boolean automatic) {
 		if (automatic) {
 			Hooks.enableAutomaticContextPropagation();
@@ -164,6 +165,7 @@ class EntityContextContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void futureOfAnEarlierCallDoesNotLendItsIdentity() {
 		local(Office.class).withPropertyValues(KEYS).run((context) -> {
 			logIn("ann");
@@ -175,6 +177,7 @@ class EntityContextContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void activationThatIsDeniedToOneUserFailsNoOther() {
 		local(Office.class).withPropertyValues(KEYS).run((context) -> {
 			logIn("guest");
@@ -189,6 +192,7 @@ class EntityContextContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void activationForDroppedTimersHasTheContextOfTheCallThatFailed() {
 		local(Reminder.class).withPropertyValues(KEYS).run((context) -> {
 			logIn("ann");
@@ -200,6 +204,7 @@ class EntityContextContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void weakAuthenticationStaysWeak() {
 		local(Office.class, Checks.class).withPropertyValues(KEYS).run((context) -> {
 			List<GrantedAuthority> admin = AuthorityUtils.createAuthorityList("ROLE_ADMIN");
@@ -215,6 +220,7 @@ class EntityContextContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void valueThatIsNoTextFailsTheCall() {
 		local(Office.class).withPropertyValues(KEYS).run((context) -> {
 			TENANT.set(Map.of("id", 7));
@@ -227,6 +233,7 @@ class EntityContextContractTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	@Tag("slow")
+	@Tag("patient")
 	void threadsInheritNothing(boolean virtual) {
 		logIn("ann");
 		local(Office.class).withPropertyValues("spring.threads.virtual.enabled=" + virtual)
@@ -235,6 +242,7 @@ class EntityContextContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void keyWithoutAnAccessorFailsTheStart() {
 		local().withPropertyValues("clusterboot.entities.context=tennant")
 			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("'tennant', which has no"));
@@ -243,6 +251,7 @@ class EntityContextContractTests {
 	@ParameterizedTest
 	@ValueSource(classes = { Office.class, SecuredTask.class, RoleTask.class, ComposedTask.class })
 	@Tag("slow")
+	@Tag("patient")
 	void checkOfAnIdentityFailsTheStartWithoutTheProperty(Class<?> entity) {
 		local(entity, Checks.class).run((context) -> assertThat(context).getFailure()
 			.hasMessageContaining("Add 'security' to clusterboot.entities.context"));
@@ -250,6 +259,7 @@ class EntityContextContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void checkOnlyWarnsIfAnAspectMaySetTheIdentity(CapturedOutput output) {
 		local(RoleTask.class, Checks.class)
 			.withBean(Advisor.class, () -> new NameMatchMethodPointcutAdvisor(new SimpleTraceInterceptor()))
@@ -259,6 +269,7 @@ class EntityContextContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void securedLifecycleFailsTheStart() {
 		local(SecuredTask.class, Checks.class).withPropertyValues(KEYS)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("@Secured on passivate()"));
@@ -266,6 +277,7 @@ class EntityContextContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void checkThatMayNeedNoIdentityOnlyWarns(CapturedOutput output) {
 		local(OpenTask.class, Checks.class)
 			.run((context) -> context.getBean(ClusterEntities.class).get(Runnable.class, "a").run());

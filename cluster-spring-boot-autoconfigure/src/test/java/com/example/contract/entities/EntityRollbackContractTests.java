@@ -118,6 +118,7 @@ class EntityRollbackContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "callback", "thread", "named template", "named operator", "object for a template" })
 	@Tag("slow")
+	@Tag("patient")
 	void rollbackBeforeAnyChangeKeepsUnsavedFields(String way) {
 		this.basket.rollBackAndAdd(way);
 		assertThat(this.basket.size()).isEqualTo(2);
@@ -125,6 +126,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void propertyKeepsChangedFieldsAfterARollbackInAnotherBeanOrThread() {
 		new ApplicationContextRunner().withUserConfiguration(Application.class)
 			.withInitializer(PatientDefaults::applyTo)
@@ -143,6 +145,7 @@ class EntityRollbackContractTests {
 	@ParameterizedTest
 	@CsvSource({ "true, 1", "false, 1", "true, 10000" })
 	@Tag("slow")
+	@Tag("patient")
 	void changeDeepInTheFieldsIsDiscardedWithTheTransactionOfAHelper(boolean annotated, int rows,
 			CapturedOutput output) {
 		Ledger ledger = this.entities.get(Ledger.class, annotated + "/" + rows);
@@ -157,6 +160,7 @@ class EntityRollbackContractTests {
 	@ParameterizedTest
 	@CsvSource({ "steps, 0", "state, 2" })
 	@Tag("slow")
+	@Tag("patient")
 	void aChangeDuringTheTransactionOfABeanDiscardsOnlyInACallback(String way, int total) {
 		Ledger ledger = this.entities.get(Ledger.class, way);
 		ledger.open(1);
@@ -166,6 +170,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void helperThatIsNoBeanKeepsUnchangedFields() {
 		Visits visits = this.entities.get(Visits.class, "plain");
 		assertThat(List.of(visits.checkAndCount(), visits.checkAndCount())).containsExactly(1, 2);
@@ -173,6 +178,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void helperWhoseCallbackChangesNoFieldKeepsTheInstance() {
 		Ledger ledger = this.entities.get(Ledger.class, "unchanged");
 		ledger.open(100);
@@ -183,6 +189,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void templateOfAnotherBeanKeepsAnInstanceThatHasNone() {
 		Tally tally = this.entities.get(Tally.class, "trying");
 		assertThat(List.of(tally.addAndTryOut(), tally.addAndTryOut())).containsExactly(1, 2);
@@ -190,6 +197,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void nestedTransactionOfAnotherBeanKeepsTheInstance() {
 		Tally tally = this.entities.get(Tally.class, "nesting");
 		assertThat(List.of(tally.addAndNest(false), tally.addAndNest(true), tally.addAndNest(false)))
@@ -199,6 +207,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void timersOfADiscardedInstanceAreSetAgainWithoutAFurtherCall(CapturedOutput output) {
 		assertThatIOException().isThrownBy(this.entities.get(Tally.class, "timed")::refuse);
 		await().atMost(Patience.LIMIT).until(() -> this.journal.lines.contains("due"));
@@ -208,6 +217,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void declaredExceptionWithARollbackArrivesAndDiscards() {
 		assertThatIOException().isThrownBy(this.basket::addAndThrow);
 		assertThat(this.basket.size()).isZero();
@@ -215,6 +225,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void reactiveTransactionDiscardsOnlyIfItRollsBack() throws IOException {
 		Tally tally = this.entities.get(Tally.class, "t");
 		assertThat(tally.count(false).block()).isEqualTo(1);
@@ -225,6 +236,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void annotatedRetryRunsWithNewlyLoadedFields(CapturedOutput output) {
 		Tally tally = this.entities.get(Tally.class, "retried");
 		assertThat(tally.addAtSecondAttempt(5)).isEqualTo(5);
@@ -236,6 +248,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void reactiveRetryIsRefusedAfterARollback(CapturedOutput output) {
 		assertThatExceptionOfType(HandlerFailedException.class)
 			.isThrownBy(this.entities.get(Tally.class, "reactive").addLater(5)::block);
@@ -245,6 +258,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void furtherTransactionAfterACaughtRollbackRunsWithAWarning(CapturedOutput output) {
 		this.basket.addAndRollBack("compensation");
 		assertThat(this.journal.lines).contains("noted");
@@ -254,6 +268,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void activationMayCatchItsOwnRollback() {
 		Basket existing = this.entities.get(Basket.class, "exists");
 		existing.add(2);
@@ -262,12 +277,14 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void rollbackFailsAnActivation() {
 		assertThatThrownBy(this.entities.get(Basket.class, "undone")::size).hasMessageContaining("has rolled back");
 	}
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void timerRunsInTheTransactionOfRunTimer() {
 		this.basket.addAndRollBack("timer");
 		await().until(() -> this.journal.lines.contains("marked"));
@@ -276,6 +293,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void refusedArgumentArrivesAsDeclaredAndKeepsTheInstance() {
 		assertThatExceptionOfType(ConstraintViolationException.class).isThrownBy(() -> this.basket.add(-1))
 			.withMessageContaining("add.")
@@ -285,6 +303,7 @@ class EntityRollbackContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void missingConnectionKeepsTheInstance() {
 		assertThatExceptionOfType(HandlerFailedException.class).isThrownBy(this.basket::addOffline)
 			.withMessageContaining("CannotCreateTransactionException");

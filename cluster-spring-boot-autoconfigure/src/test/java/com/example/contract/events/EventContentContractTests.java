@@ -56,6 +56,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ParameterizedClass
 @ValueSource(strings = { "always", "non_empty", "non_default" })
 @Tag("slow")
+@Tag("patient")
 class EventContentContractTests {
 
 	private static final Members MEMBERS = new Members();

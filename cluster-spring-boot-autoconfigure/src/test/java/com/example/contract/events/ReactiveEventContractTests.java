@@ -40,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An event follows its reactive transaction, and other reactive code works as without.
  */
 @Tag("slow")
+@Tag("patient")
 class ReactiveEventContractTests {
 
 	private static final int STEPS = 10_000;

@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A nightly job runs once, also in a night that skips or repeats its time of day. */
 @Tag("slow")
+@Tag("patient")
 class DaylightSavingContractTests {
 
 	@RegisterExtension

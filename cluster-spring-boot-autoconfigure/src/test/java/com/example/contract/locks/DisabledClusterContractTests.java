@@ -92,6 +92,7 @@ class DisabledClusterContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aTransactionKeepsItsLock() {
 		ClusterLocks locks = this.members.start(Object.class, DISABLED).getBean(ClusterLocks.class);
 		new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
@@ -123,12 +124,14 @@ class DisabledClusterContractTests {
 	@ParameterizedTest
 	@ValueSource(classes = { WithProvider.class, WithOptional.class, WithField.class, WithFactory.class })
 	@Tag("slow")
+	@Tag("patient")
 	void codeWithAFallbackOfItsOwnGetsNoLocks(Class<?> bean) {
 		assertThat(this.members.start(bean, DISABLED).getBeanNamesForType(ClusterLocks.class)).isEmpty();
 	}
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void theWarningNamesThePropertyThatLeavesALookUpToItsFallback(CapturedOutput output) throws InterruptedException {
 		String exclusion = "spring.autoconfigure.exclude=" + ClusterLocalAutoConfiguration.class.getName();
 		this.members.start(Object.class, DISABLED).getBean(ClusterLocks.class).acquire("a", Duration.ZERO).close();
@@ -140,6 +143,7 @@ class DisabledClusterContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aMemberDoesNotUseTheLocksOfADisabledParent() {
 		ApplicationContext parent = this.members.start(Object.class, DISABLED);
 		ApplicationContext member = this.members.start((beans) -> {
@@ -152,6 +156,7 @@ class DisabledClusterContractTests {
 	@ParameterizedTest
 	@ValueSource(classes = { ThreadPoolTaskScheduler.class, SimpleAsyncTaskScheduler.class })
 	@Tag("slow")
+	@Tag("patient")
 	void scheduledJobsHaveACurrentRun(Class<?> scheduler) {
 		Jobs jobs = this.members.start((beans) -> beans.register(Jobs.class, scheduler), DISABLED).getBean(Jobs.class);
 		Members.await(() -> jobs.runs.size() == 3);
@@ -166,6 +171,7 @@ class DisabledClusterContractTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aProcessorThatATestHasMockedStays() {
 		String name = TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME;
 		Object mocked = mock(ScheduledAnnotationBeanPostProcessor.class);

@@ -42,7 +42,6 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Running tasks can use the cluster until they end, and idle ones cost nothing. */
-@Tag("slow")
 class TasksAtShutdownContractTests {
 
 	private static final String SHARED = "clusterboot.cache.names=stock";
@@ -51,6 +50,8 @@ class TasksAtShutdownContractTests {
 	final Members members = new Members();
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void tasksThatSpringStopsPublishUntilTheyEnd() {
 		ApplicationContext remaining = this.members.start(Shop.class, SHARED);
 		assertPublishes(remaining, start(Shop.class, new ThreadPoolTaskExecutor(), "", SHARED), Steps.BEFORE_EXECUTORS);
@@ -59,6 +60,7 @@ class TasksAtShutdownContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void tasksThatSpringOnlyDestroysPublishUntilTheyEnd() {
 		ApplicationContext remaining = this.members.start(Shop.class, SHARED);
 		SimpleAsyncTaskScheduler threads = new SimpleAsyncTaskScheduler();
@@ -71,6 +73,7 @@ class TasksAtShutdownContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anIdleWorkerDelaysNoStopAndClearsNoCache() {
 		ApplicationContext remaining = this.members.start(Shop.class, SHARED);
 		for (ConfigurableApplicationContext member : List.of(
@@ -88,6 +91,7 @@ class TasksAtShutdownContractTests {
 		}
 	}
 
+	@Tag("slow")
 	@ParameterizedTest
 	@CsvSource({ "shutdown, spring.application.name=shop", "shutdownNow, clusterboot.shutdown-task-wait=20s" })
 	void aBusyTaskOfAPlainPoolCanStillLock(String destroy, String property) throws Exception {

@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A library may look at each bean while an application with an entity starts. */
 @Tag("slow")
+@Tag("patient")
 class BeanScanContractTests {
 
 	@RegisterExtension

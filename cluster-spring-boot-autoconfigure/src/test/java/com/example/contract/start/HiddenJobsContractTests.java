@@ -52,7 +52,6 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for jobs in an application of which no bean definition reveals any. */
-@Tag("slow")
 class HiddenJobsContractTests {
 
 	private static final String ROLE = GuardedApplication.ROLE;
@@ -64,6 +63,8 @@ class HiddenJobsContractTests {
 		.withPropertyValues("clusterboot.port=0");
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void guardsAndListsThem() {
 		ApplicationContextRunner runner = this.application.withUserConfiguration(Declarations.class);
 		GuardedApplication.assertGuarded(runner, "singleton", "product", "prototype");
@@ -79,6 +80,8 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void guardsALazyBeanFromItsFirstUseUntilItIsDestroyed() {
 		ApplicationContextRunner runner = this.application.withUserConfiguration(Declarations.class);
 		runner.run((context) -> {
@@ -98,12 +101,16 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void guardsTheProductOfAnAnnotatedFactory() {
 		GuardedApplication.assertGuarded(this.application.withUserConfiguration(PollerFactory.class, PollerUser.class),
 				"poller");
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void guardsAJobThatTheApplicationHandsToTheProcessor() {
 		this.application.withUserConfiguration(Restarter.class).run((context) -> {
 			Journal journal = GuardedApplication.journal(context);
@@ -114,6 +121,8 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void guardsAJobThatIsHandedToAFetchedProcessor() {
 		this.application.run((context) -> {
 			context.getBean(ScheduledAnnotationBeanPostProcessor.class)
@@ -123,6 +132,8 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void aFetchedProcessorCancelsAJob() {
 		this.application.withUserConfiguration(Declarations.class)
 			.withPropertyValues(GuardedApplication.WITH_ROLE)
@@ -139,6 +150,8 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void aFetchedProcessorSchedulesAPlainObject() {
 		this.application.run((context) -> {
 			Journal journal = GuardedApplication.journal(context);
@@ -149,6 +162,8 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void aChildContextIsRefusedIfItHidesAJob() {
 		this.application.run((parent) -> new ApplicationContextRunner().withParent(parent)
 			.withUserConfiguration(Declarations.class, Scheduling.class)
@@ -156,6 +171,8 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void usesTheSchedulerOfAConfigurerAndAsksItOnce() {
 		this.application.withUserConfiguration(Configurer.class).run((context) -> {
 			Journal journal = GuardedApplication.journal(context);
@@ -165,6 +182,8 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void runsTheAdviceOfAProxyAndKeepsAListener() {
 		this.application.withBean(BeanNameAutoProxyCreator.class, () -> {
 			BeanNameAutoProxyCreator creator = new BeanNameAutoProxyCreator();
@@ -179,6 +198,8 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void theReportNamesOnlyTheUnguardedMethods() {
 		this.application.withBean(Plain.class)
 
@@ -192,6 +213,7 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void guardsThemAheadOfTime(@TempDir Path directory) throws Exception {
 		assertThat(AheadOfTime.run(HiddenJobsAotApplication.class, directory)).contains("Starting AOT-processed",
 				"The member ran [owned]");

@@ -30,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests which programs without a web server keep running when main has returned. */
 @Tag("slow")
+@Tag("patient")
 class KeepAliveContractTests {
 
 	private static final String BATCH = "spring.main.keep-alive=false";

@@ -262,6 +262,7 @@ class WebSocketContractTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	@Tag("slow")
+	@Tag("patient")
 	void listedPrefixSharesItsDestinationsOrWarnsThatItMissesThem(CapturedOutput output) throws Exception {
 		String prefixes = "clusterboot.websocket.destinations=/local/,/topic,/queue/**";
 		try (Members others = new Members()) {

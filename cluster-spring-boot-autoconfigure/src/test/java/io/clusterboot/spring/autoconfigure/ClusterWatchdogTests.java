@@ -104,6 +104,7 @@ class ClusterWatchdogTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void workThatOutlastsItsKeyIsNotStuckOnTheOnlyMember() {
 		this.runner.withUserConfiguration(BlockedJob.class)
 			.withPropertyValues("clusterboot.shutdown-timeout=100ms")
@@ -140,6 +141,7 @@ class ClusterWatchdogTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aHolderThatOutlastsTheCommandDownIsStuck() {
 		this.runner.run((first) -> joining(first).run((context) -> {
 			Cluster cluster = context.getBean(Cluster.class);
@@ -160,6 +162,7 @@ class ClusterWatchdogTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Tag("slow")
+	@Tag("patient")
 	void anOverdueReactiveRunLastsUntilItEndsOrLosesItsKey(boolean lost) {
 		this.runner.withUserConfiguration(ReactiveJob.class)
 			.withPropertyValues("limit=1ms", "clusterboot.shutdown-timeout=100ms")
@@ -244,6 +247,7 @@ class ClusterWatchdogTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "limit=1ms", "clusterboot.enabled=false,clusterboot.watchdog.max-call-time=1ms" })
 	@Tag("slow")
+	@Tag("patient")
 	void anEntityStaysOccupiedUntilItsOverdueCallEnds(String properties, CapturedOutput output) {
 		this.runner.withUserConfiguration(BlockedDoor.class)
 			.withPropertyValues(properties.split(","))
@@ -266,6 +270,7 @@ class ClusterWatchdogTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void anErrorThatEndsAPeriodicTaskFailsLivenessForGood() {
 		this.runner.run((context) -> {
 			VitalTimer timer = new VitalTimer("cluster-test");
@@ -295,6 +300,7 @@ class ClusterWatchdogTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "0s", "30", "soon" })
 	@Tag("slow")
+	@Tag("patient")
 	void anInvalidLongestTimeFailsTheStart(String time) {
 		ApplicationContextRunner invalid = this.runner.withPropertyValues("limit=" + time);
 		invalid.withUserConfiguration(ReactiveJob.class)

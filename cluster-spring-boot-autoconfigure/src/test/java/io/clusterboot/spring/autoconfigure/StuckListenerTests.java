@@ -89,6 +89,7 @@ class StuckListenerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void discoveryPassesStuckListenersForMembersAndHeartbeats() {
 		runWith(new InheritedAlert(), (context) -> {
 			await(context.getBean(Cluster.class)::isLeader);
@@ -105,6 +106,7 @@ class StuckListenerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void theWatchdogOutlastsAListenerForTheLiveness() {
 		runWith(new InheritedAlert(), (context) -> {
 			AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
@@ -152,6 +154,7 @@ class StuckListenerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aNodeLeavesWithoutAListenerThatOutlastsTheTimeout() {
 		this.runner.withPropertyValues("clusterboot.shutdown-timeout=500ms").run((context) -> {
 			Cluster cluster = context.getBean(Cluster.class);

@@ -11,10 +11,10 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Knows whether the running test is slow or long. For any other test, it makes
- * {@link Patience#LIMIT} the default timeout of Awaitility, in the modules that have it.
- * JUnit initializes the fields of a test before it starts the test, so only the tags of
- * the class count there.
+ * Knows whether the running test is slow or long. For any other test, and one with the
+ * tag patient, it makes {@link Patience#LIMIT} the default timeout of Awaitility, in the
+ * modules that have it. JUnit initializes the fields of a test before it starts the test,
+ * so only the tags of the class count there.
  */
 public final class CurrentTier implements TestExecutionListener {
 
@@ -24,7 +24,7 @@ public final class CurrentTier implements TestExecutionListener {
 
 	@Override
 	public void executionStarted(TestIdentifier test) {
-		if (test.getTags().contains(TestTag.create("slow")) || test.getTags().contains(TestTag.create("long"))) {
+		if ((has(test, "slow") || has(test, "long")) && !has(test, "patient")) {
 			tagged.add(test);
 		}
 		apply();
@@ -35,6 +35,10 @@ public final class CurrentTier implements TestExecutionListener {
 		if (tagged.remove(test)) {
 			apply();
 		}
+	}
+
+	private static boolean has(TestIdentifier test, String tag) {
+		return test.getTags().contains(TestTag.create(tag));
 	}
 
 	private static void apply() {

@@ -30,7 +30,7 @@ public final class Patience {
 	private Patience() {
 	}
 
-	/** Returns whether the running test has neither the tag slow nor the tag long. */
+	/** Returns whether the running test is patient, or neither slow nor long. */
 	public static boolean isNeeded() {
 		return needed;
 	}

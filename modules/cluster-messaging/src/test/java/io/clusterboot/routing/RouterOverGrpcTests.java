@@ -132,6 +132,7 @@ class RouterOverGrpcTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aMemberWithoutThePoolGetsNoWorkerAndNoMessage() {
 		RouterSettings settings = RouterSettings.builder("pool", RoutingStrategy.ROUND_ROBIN, "pool")
 			.pool(new PoolSettings(4, 4))
@@ -152,6 +153,7 @@ class RouterOverGrpcTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aBroadcastReachesAHandlerAsSoonAsItIsRegistered() {
 		Set<String> handled = ConcurrentHashMap.newKeySet();
 		try (Nodes nodes = new Nodes(3).announcing()) {

@@ -107,6 +107,7 @@ class AsyncClusterLockTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aCancellationAtAnyMomentLeavesTheLockFree() throws Exception {
 		assertFree();
 		for (int i = 0; i < 500; i++) {

@@ -138,6 +138,7 @@ class ClusterLocksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aMemberLeavesWhileOneOfItsThreadsWaitsForALock() throws Exception {
 		ClusterNode first = this.nodes.start();
 		ClusterNode second = this.nodes.start(Duration.ofMinutes(5));
@@ -157,6 +158,7 @@ class ClusterLocksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aMemberLeavesWithALockThatItKeepsAfterItsWork() throws Exception {
 		this.nodes.start();
 		ClusterNode second = this.nodes.start(Duration.ofMinutes(5));

@@ -101,6 +101,7 @@ class LockReasonsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void anyMemberTellsWhoHoldsALockAndWhoWaits() throws Exception {
 		ClusterNode leader = this.nodes.start(Duration.ZERO);
 		ClusterNode other = this.nodes.start(Duration.ZERO);

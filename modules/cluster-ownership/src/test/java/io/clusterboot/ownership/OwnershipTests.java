@@ -67,6 +67,7 @@ class OwnershipTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aLeaveCommandEndsTheClaimsOfAMember() throws Exception {
 		ClusterNode first = this.nodes.start();
 		ClusterNode second = this.nodes.start();
@@ -104,6 +105,7 @@ class OwnershipTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void membersWithoutClaimsHaveNoThreadForThem() {
 		Set<Thread> before = Thread.getAllStackTraces().keySet();
 		this.nodes.start();
@@ -133,6 +135,7 @@ class OwnershipTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aKeyMovesOnIfItsOwnerFailsToStart() throws Exception {
 		ClusterNode first = this.nodes.start();
 		ClusterNode second = this.nodes.start();
@@ -157,6 +160,7 @@ class OwnershipTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void allMembersSeeWhoOwnsWhat() throws Exception {
 		ClusterNode first = this.nodes.start();
 		ClusterNode second = this.nodes.start();

@@ -86,6 +86,7 @@ class AnyMemberAnswersTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void showsTheProblemsOfAnotherMemberUntilTheyEnd() {
 		List<Problem> problems = new CopyOnWriteArrayList<>(
 				Collections.nCopies(1000, new Problem(Problem.Type.SLOW_WORK, "x".repeat(5000))));

@@ -47,6 +47,7 @@ class ClusterEndpointAutoConfigurationTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	@Tag("slow")
+	@Tag("patient")
 	void logsThatADefaultForAllEndpointsAllowsCommands(CapturedOutput output) {
 		ApplicationContextRunner runner = this.contextRunner.withBean(FakeCluster.class);
 		runner.run((context) -> assertThat(output).doesNotContain("accepts commands"));
@@ -56,6 +57,7 @@ class ClusterEndpointAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void hasNoEndpointIfNotExposed() {
 		this.contextRunner.withBean(FakeCluster.class)
 			.withPropertyValues("management.endpoints.web.exposure.include=health")
@@ -65,6 +67,7 @@ class ClusterEndpointAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void hasNoEndpointWithoutAccess() {
 		this.contextRunner.withBean(FakeCluster.class)
 			.withPropertyValues("management.endpoint.cluster.access=none")
@@ -73,6 +76,7 @@ class ClusterEndpointAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void hasNoEndpointWithoutACluster() {
 		this.contextRunner.withPropertyValues("clusterboot.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(ClusterEndpoint.class));
@@ -80,6 +84,7 @@ class ClusterEndpointAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void backsOffIfTheApplicationDefinesAnEndpoint() {
 		ClusterEndpoint own = new ClusterEndpoint(this.cluster, null, null, List.of());
 		this.contextRunner.withBean(FakeCluster.class)

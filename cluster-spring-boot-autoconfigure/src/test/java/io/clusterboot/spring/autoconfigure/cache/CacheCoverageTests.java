@@ -68,6 +68,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * cluster, which is what the start checks last.
  */
 @Tag("slow")
+@Tag("patient")
 class CacheCoverageTests {
 
 	private static final String COVERED = "clusterboot.messaging.enabled=false";

@@ -94,6 +94,7 @@ class AlwaysOnTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void listedIdIsNeitherIdleNorEvictedButAnUnlistedOneIs() {
 		this.plant.ids.add("listed");
 		local(Called.class).withPropertyValues("clusterboot.entities.max-instances=2").run((context) -> {
@@ -118,6 +119,7 @@ class AlwaysOnTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void refreshInATransactionFollowsItsCommit() {
 		local(Worker.class, Database.class).run((context) -> {
 			await().until(() -> this.plant.queries.get() == 1);
@@ -140,6 +142,7 @@ class AlwaysOnTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void failedQueryKeepsTheLastListAndIsAProblem() {
 		this.plant.ids.add("a");
 		member(Worker.class).withPropertyValues("interval=100ms").run((context) -> {
@@ -219,6 +222,7 @@ class AlwaysOnTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void failingIdShowsUntilItsRunSucceedsAndStopsNoOther() {
 		this.plant.ids.addAll(List.of("bad", "good"));
 		this.plant.onRun = (id) -> {
@@ -320,6 +324,7 @@ class AlwaysOnTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void restsWhileItsContextIsPaused() {
 		this.plant.ids.add("a");
 		member(Worker.class).run((context) -> {

@@ -109,6 +109,7 @@ class ClusterEntitiesAutoConfigurationTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	@Tag("slow")
+	@Tag("patient")
 	void callsThroughTheProxyAndDestroysItsTarget(boolean cglib) {
 		local(Counting.class, Database.class).withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class))
 			.withPropertyValues("spring.aop.proxy-target-class=" + cglib, "counter.idle=20ms")

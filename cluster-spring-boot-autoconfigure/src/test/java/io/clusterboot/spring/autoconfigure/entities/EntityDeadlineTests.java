@@ -45,6 +45,7 @@ class EntityDeadlineTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void firesOnceAfterItsInstanceWasIdle(CapturedOutput output) {
 		local().run((context) -> {
 			reservation(context, "a").holdFor(2400);
@@ -85,6 +86,7 @@ class EntityDeadlineTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void firesIfAnotherProgramHasMovedItBeforeTheTimer() {
 		local().withPropertyValues("idle=1s").run((context) -> {
 			reservation(context, "a").holdFor(3_600_000);

@@ -157,6 +157,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aReceivedEventIsNotSentAgainButItsFollowUpIs() throws Exception {
 		BlockingQueue<Object> seen = sender.getBean(Publishers.class).seen;
 		sender.publishEvent(new Question());
@@ -167,6 +168,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void anEventPrecedesThoseThatItsLocalListenersPublish() {
 		publish("cause");
 		assertThat(received()).containsExactly("cause", "effect");
@@ -210,6 +212,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aRollbackToASavepointDiscardsTheEventsSinceThen() {
 		int nested = TransactionDefinition.PROPAGATION_NESTED;
 		transaction().executeWithoutResult((outer) -> {
@@ -226,6 +229,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void eventsOfEachPhaseOfTheCommitAreSentInOrder() {
 		transaction().executeWithoutResult((status) -> {
 			publish("body");
@@ -278,6 +282,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aTransactionThatJoinsOneThatWasRolledBackSendsOnlyAGap() {
 		rollBack(TransactionDefinition.PROPAGATION_REQUIRED,
 				() -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
@@ -308,6 +313,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aReactiveRollbackDiscardsAPlainEventButNoneOfOtherCode() {
 		Disposable open = TransactionalOperator.create(new ReactiveTransactions())
 			.transactional(Mono.just("lost").doOnNext(ClusterWideEventsTests::publish).then(Mono.never()))
@@ -320,6 +326,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void anApplicationWithReactiveTransactionsIsWarnedOnceIfItsStartFoundNoType(CapturedOutput output) {
 		try (AnnotationConfigApplicationContext plain = EventNodes.create(Object.class)) {
 			plain.registerBean(ReactiveTransactions.class, ReactiveTransactions::new);
@@ -331,6 +338,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void anEventOrAMessageThatWouldChangeFailsWithItsFieldIfContentIsStrict() {
 		@ClusterWide
 		record Changed(Object id) {
@@ -344,6 +352,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void anEventThatCannotTravelFailsBeforeTheCommit() {
 		assertFailsInTransaction(new Note("x".repeat(9_000_000)), Reason.PAYLOAD_TOO_LARGE);
 		assertFailsInTransaction(new Unreadable(Thread::onSpinWait), Reason.NOT_ENCODABLE);
@@ -352,6 +361,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aTransactionThatCommitsAlthoughItsEventFailedSendsAGap() {
 		Runnable caught = () -> assertThatExceptionOfType(UndeliveredException.class)
 			.isThrownBy(() -> sender.publishEvent(new Unreadable(Thread::onSpinWait)));
@@ -365,6 +375,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void anErrorHandlerThatHidesTheFailureOfAnEventCausesAGap() {
 		SimpleApplicationEventMulticaster multicaster = sender.getBean(SimpleApplicationEventMulticaster.class);
 		List<Throwable> hidden = new ArrayList<>();
@@ -424,6 +435,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void theTraceContinuesInEventsAndTopics() throws Exception {
 		BlockingQueue<String> traces = new LinkedBlockingQueue<>();
 		try (TopicSubscription subscription = receiver.getBean(ClusterTopics.class)
@@ -473,6 +485,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aNodeThatLeavesSendsTheEventsOfRunningTransactionsAndFailsLaterOnes() {
 		try (AnnotationConfigApplicationContext other = EventNodes.join(sender, EventNodes.create(Notes.class))) {
 			CompletableFuture<Void> finished = transaction().execute((status) -> {
@@ -572,6 +585,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aChildContextThatListensOnlyForGapsReceivesThem() {
 		record Gaps(List<TopicGapEvent> seen) {
 

@@ -122,6 +122,7 @@ class MembershipOnlyTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void configurationsAndProperties() {
 		assertThat(typesOf(this.member).keySet()).filteredOn((name) -> name.contains("io.clusterboot."))
 			.map((name) -> name.replaceAll(".*[.]|Cluster|(Auto)?Configuration", ""))
@@ -136,6 +137,7 @@ class MembershipOnlyTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void replacedBeans() {
 		Map<String, Class<?>> types = typesOf(this.member);
 		// Nothing else keeps a replica that cannot reach the others from becoming ready
@@ -149,6 +151,7 @@ class MembershipOnlyTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void postProcessors() {
 		this.member.run((context) -> {
 			// They read annotations, and return each bean as it is
@@ -201,6 +204,7 @@ class MembershipOnlyTests {
 	/** Released members send to these names, so none may be missing. */
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void messageHandlers() {
 		this.member.run((context) -> {
 			awaitLeader(context);
@@ -223,6 +227,7 @@ class MembershipOnlyTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void changesToTheJvm() {
 		this.member.run((context) -> {
 			awaitLeader(context);
@@ -232,6 +237,7 @@ class MembershipOnlyTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void theResolverIsRegisteredForItsFirstUserAndForEachApplicationWithStubs() {
 		this.member
 			.run((context) -> assertThat(context.getBean(ClusterNameResolverProvider.class)).isSameAs(resolver()));
@@ -244,6 +250,7 @@ class MembershipOnlyTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void withLazyInitializationItStillLeadsAndItsBeansWorkOnAnyThread() {
 		this.member.withInitializer(MembershipOnlyTests::makeAllBeansLazy).run((context) -> {
 			awaitLeader(context);
@@ -262,6 +269,7 @@ class MembershipOnlyTests {
 	@ValueSource(strings = { "clusterboot.bucket4j.enabled=true", "clusterboot.websocket.close-on-logout=true",
 			"clusterboot.cache.names[0]=prices", "clusterboot.contact-points.label-selector=" })
 	@Tag("slow")
+	@Tag("patient")
 	void aPropertyOfAFeatureThatCannotWorkStillFailsTheStart(String property) {
 		this.member.withPropertyValues(property)
 			.run((context) -> assertThat(context).getFailure()
@@ -270,6 +278,7 @@ class MembershipOnlyTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void cachesWorkIfTheirNamesAreSetAfterTheConditions() {
 		this.member.withBean(ConcurrentMapCacheManager.class)
 			.withUserConfiguration(Caching.class)
@@ -280,6 +289,7 @@ class MembershipOnlyTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aheadOfTimeProcessingKeepsTheBeansOfEachProperty() {
 		this.member.withSystemProperties(AbstractAotProcessor.AOT_PROCESSING + "=true")
 			.run((context) -> assertThat(context.getBeanDefinitionNames()).contains("clusterCacheManagerPostProcessor",

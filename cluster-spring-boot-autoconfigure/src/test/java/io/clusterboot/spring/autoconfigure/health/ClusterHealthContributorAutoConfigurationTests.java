@@ -118,6 +118,7 @@ class ClusterHealthContributorAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void canBePartOfTheReadinessGroup() {
 		this.contextRunner
 			.withPropertyValues("management.endpoint.health.probes.enabled=true",
@@ -133,6 +134,7 @@ class ClusterHealthContributorAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void canBeDisabled() {
 		this.contextRunner.withPropertyValues("management.health.cluster.enabled=false")
 			.run((context) -> assertThat(context).doesNotHaveBean(ClusterHealthIndicator.class));
@@ -140,6 +142,7 @@ class ClusterHealthContributorAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void backsOffIfTheApplicationDefinesAnIndicator() {
 		this.contextRunner.withBean("clusterHealthIndicator", HealthIndicator.class, () -> () -> Health.up().build())
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(ClusterHealthIndicator.class));

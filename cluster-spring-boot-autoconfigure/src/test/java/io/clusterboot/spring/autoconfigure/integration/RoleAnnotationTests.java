@@ -40,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link Role @Role} on a {@link Bean @Bean} method.
  */
 @Tag("slow")
+@Tag("patient")
 class RoleAnnotationTests {
 
 	private static final String ROLE = "importer";

@@ -132,6 +132,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aNewNodeIsNotReadyWhileARowOutsideIsRenewed() {
 		this.withDatabase.run((context) -> assertThat(tables()).contains("CLUSTERBOOT_NODE"));
 		this.runner.withBean(DataSource.class, () -> this.database)
@@ -175,6 +176,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aNodeWhoseWitnessIsAnotherDatabaseDoesNotJoinItsSeedNode() {
 		ApplicationContextRunner node = this.runner.withPropertyValues("clusterboot.contact-points.jdbc=false",
 				"clusterboot.quorum.mode=witness");
@@ -193,6 +195,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void warnsThatAnAvailabilityOfTheApplicationHoldsNoNodeBack(CapturedOutput output) {
 		this.withDatabase.run((context) -> assertThat(output).doesNotContain("own ApplicationAvailability"));
 		this.withDatabase.withBean(ApplicationAvailabilityBean.class).run((context) -> {
@@ -234,6 +237,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void seedNodesOfACustomizerAreTheVotersUnlessItSetsTheQuorum() {
 		ApplicationContextRunner seeded = this.withDatabase.withBean("seeds", ClusterSettingsCustomizer.class,
 				() -> (settings) -> settings
@@ -249,6 +253,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void doesNotOverruleTheModeSeeds() {
 		this.withDatabase.withPropertyValues("clusterboot.quorum.mode=seeds")
 			.run((context) -> assertThat(context).getFailure()
@@ -258,6 +263,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void anotherLeaseStoreRemainsTheWitness() {
 		for (ApplicationContextRunner other : List.of(this.withDatabase.withBean(InMemoryLeaseStore.class),
 				this.withDatabase.withPropertyValues("clusterboot.kubernetes.lease=true",
@@ -273,6 +279,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void prefersTheWitnessDataSource() {
 		this.withoutNode.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:application"))
 			.withUserConfiguration(JdbcLeaseStoreAutoConfigurationTests.WitnessDatabase.class)
@@ -283,6 +290,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void failsWithoutOneSharedDatabase() {
 		assertFails(this.withoutNode, "Spring Boot creates none in an application with R2DBC");
 		assertFails(this.withDatabase.withBean("other", DataSource.class, () -> this.database),
@@ -295,6 +303,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void failsIfARoutingDataSourceHasNoDefaultTarget() {
 		IsolationLevelDataSourceRouter routing = new IsolationLevelDataSourceRouter();
 		routing.setTargetDataSources(Map.of("ISOLATION_SERIALIZABLE", this.database));
@@ -303,6 +312,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void createsNoTableBeforeTheLifecycleStarts() {
 		this.runner.withBean(DataSource.class, () -> this.database)
 			.withBean("lifecycleProcessor", DefaultLifecycleProcessor.class, () -> new DefaultLifecycleProcessor() {
@@ -322,6 +332,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void leavesTheTablesOfASchemaToAMigration() {
 		this.jdbc.execute("CREATE SCHEMA shop");
 		ApplicationContextRunner always = this.withDatabase.withPropertyValues("clusterboot.jdbc.schema=SHOP");
@@ -334,6 +345,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void refusesASchemaThatIsNotAName() {
 		this.withDatabase.withPropertyValues("clusterboot.jdbc.schema=\"shop\"")
 			.run((context) -> assertThat(context).getFailure()
@@ -363,6 +375,7 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aTestOfTheApplicationUsesNeitherTheTableNorTheWitness() {
 		assertThat(tables()).isEmpty();
 		try (ConfigurableApplicationContext context = application().properties("spring.datasource.username=sa").run()) {

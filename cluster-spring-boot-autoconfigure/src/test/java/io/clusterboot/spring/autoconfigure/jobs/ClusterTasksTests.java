@@ -119,12 +119,14 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void eachKindOfTaskRunsOnlyOnAMemberWithItsRole() {
 		GuardedApplication.assertGuarded(with(this.application, ClusterTasksTests::scheduleEachKind), KINDS);
 	}
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void worksWithLazyInitialization() {
 		GuardedApplication.assertGuarded(with(this.application, ClusterTasksTests::scheduleEachKind)
 			.withBean(LazyInitializationBeanFactoryPostProcessor.class), "delay");
@@ -132,6 +134,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void worksWithAProcessorOfTheApplication() {
 		GuardedApplication.assertGuarded(with(this.withoutScheduling, ClusterTasksTests::scheduleEachKind)
 			.withBean(ScheduledAnnotationBeanPostProcessor.class), "delay");
@@ -146,6 +149,7 @@ class ClusterTasksTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	@Tag("slow")
+	@Tag("patient")
 	void actuatorShowsEachKind(boolean enabled) {
 		with(this.application, ClusterTasksTests::scheduleEachKind).withPropertyValues("clusterboot.enabled=" + enabled)
 			.run((context) -> {
@@ -161,6 +165,7 @@ class ClusterTasksTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	@Tag("slow")
+	@Tag("patient")
 	void worksIfEventsAreAsynchronous(boolean enabled) {
 		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
 		multicaster.setTaskExecutor(new SimpleAsyncTaskExecutor());
@@ -172,6 +177,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aContextThatWasPausedContinuesItsTasks() {
 		with(this.application, ClusterTasksTests::scheduleEachKind).withPropertyValues(GuardedApplication.WITH_ROLE)
 			.run((context) -> {
@@ -233,6 +239,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aSubclassOfATriggerIsAsked() {
 		with(this.application, (registrar, journal) -> ClusterTasks.onOneMember("invoices")
 			.schedule(registrar, new CronTask(() -> journal.add("run"), new CronTrigger(NEVER) {
@@ -245,6 +252,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aRunIsInterruptedAfterItsLongestTime() {
 		with(this.application,
 				(registrar, journal) -> ClusterTasks.onOneMember("invoices")
@@ -263,6 +271,7 @@ class ClusterTasksTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	@Tag("slow")
+	@Tag("patient")
 	void aTaskUsesTheSchedulerThatIsSetAfterIt(boolean enabled) {
 		ScheduledExecutorService executor = Executors
 			.newSingleThreadScheduledExecutor(new CustomizableThreadFactory("chosen-"));
@@ -307,6 +316,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aCancelledTaskLeavesItsNameToAnotherRole() {
 		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
 		ClusterTasks invoices = ClusterTasks.onOneMember("invoices");
@@ -321,6 +331,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aTaskThatReplacesItselfRemainsAJob() {
 		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
 		ClusterTasks invoices = ClusterTasks.onOneMember("invoices");
@@ -339,6 +350,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aTriggerThatIsScheduledAgainIsAskedAgain() {
 		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
 		ClusterTasks invoices = ClusterTasks.onOneMember("invoices");
@@ -355,6 +367,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void theDelayOfASingleRunThatIsScheduledAgainBeginsAnew() {
 		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
 		Duration delay = Duration.ofDays(1);
@@ -373,6 +386,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void inATestSliceEachKindIsAnOrdinaryTask() {
 		try (ConfigurableApplicationContext slice = new SpringApplicationBuilder(Scheduling.class, Journal.class,
 				Configurer.class)
@@ -387,6 +401,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void theTaskOfAParentWithoutTheClusterIsRefused() {
 		ApplicationContextRunner outside = new ApplicationContextRunner().withBean(Journal.class)
 			.withUserConfiguration(Scheduling.class)
@@ -402,6 +417,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void worksIfAProcessorOfTheApplicationIsTheLastToLearnOfTheStart() {
 		Deque<Runnable> deliveries = new ConcurrentLinkedDeque<>();
 		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
@@ -418,6 +434,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aTaskThatCouldNotBeScheduledLeavesItsNameFree() {
 		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
 		ClusterTasks invoices = ClusterTasks.onOneMember("invoices");
@@ -434,6 +451,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aNameIsRefusedIfATaskOrAnAnnotationHasIt() {
 		assertRefused(with(this.application, (registrar, journal) -> {
 			ClusterTasks.onOneMember("invoices").schedule(registrar, idle());
@@ -444,6 +462,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void badOptionsAndTasksAreRefused() {
 		assertThatIllegalArgumentException().isThrownBy(() -> ClusterTasks.onOneMember(" "));
 		assertThatIllegalArgumentException().isThrownBy(() -> ClusterTasks.onOneMember("x".repeat(256)));
@@ -457,6 +476,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aTaskThatCannotBeGuardedIsRefused() {
 		assertRefused(withTask(this.application, idle()).withPropertyValues("clusterboot.messaging.enabled=false"),
 				"has no Ownership");
@@ -473,6 +493,7 @@ class ClusterTasksTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	@Tag("slow")
+	@Tag("patient")
 	void aTaskCountsForTheWarningsOfTheStart(CapturedOutput output) {
 		withTask(this.application, idle()).withBean(EarlyCheck.class)
 			.run((context) -> assertThat(output.getAll().lines())
@@ -484,6 +505,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aConfigurerWithoutSuchTasksKeepsWhatItHad() {
 		with(this.application, (registrar, journal) -> registrar.addFixedDelayTask(() -> journal.add("run"), OFTEN))
 			.withPropertyValues("clusterboot.messaging.enabled=false")
@@ -497,6 +519,7 @@ class ClusterTasksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void theConfigurerOfObservationsAddsNoBean() {
 		this.application
 			.withConfiguration(AutoConfigurations.of(ObservationAutoConfiguration.class,

@@ -81,6 +81,7 @@ class ReactiveJobTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aFailureIsLoggedAndTheScheduleContinues(CapturedOutput output) {
 		GuardedApplication.runner(Failing.class)
 			.run((context) -> GuardedApplication.journal(context).awaitMore("failed"));

@@ -37,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests which threads and which layers a call passes. */
 @Tag("slow")
+@Tag("patient")
 class CallPathTests {
 
 	private final List<Thread> endedOn = new CopyOnWriteArrayList<>();

@@ -30,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  */
 @SuppressWarnings("SameNameButDifferent") // classes travel by their simple names
 @Tag("slow")
+@Tag("patient")
 class ChangedServiceTests {
 
 	@Test

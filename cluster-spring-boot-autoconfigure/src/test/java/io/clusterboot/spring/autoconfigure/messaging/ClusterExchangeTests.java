@@ -70,6 +70,7 @@ class ClusterExchangeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aDeclaredExceptionOfTheServiceCanBeCaught() {
 		TwoNodes.run(this.caller, this.pricing,
 				(one, two) -> assertThatExceptionOfType(SoldOutException.class)
@@ -81,6 +82,7 @@ class ClusterExchangeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void anOptionalAnswerCanBeEmpty() {
 		TwoNodes.run(this.caller, this.pricing, (one, two) -> {
 			assertThat(one.getBean(Prices.class).find("ACME")).map(Quote::symbol).contains("ACME");
@@ -90,6 +92,7 @@ class ClusterExchangeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void anIdempotentCallThroughARouterIsRepeatedIfItsMemberIsLost() {
 		ApplicationContextRunner runner = TwoNodes.runner()
 			.withPropertyValues("clusterboot.routers.stock.strategy=round-robin")
@@ -140,6 +143,7 @@ class ClusterExchangeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void monoCallsTheServiceForEachSubscriber() {
 		TwoNodes.run(this.caller, this.pricing, (one, two) -> {
 			AtomicInteger calls = two.getBean(LocalPrices.class).calls;
@@ -156,6 +160,7 @@ class ClusterExchangeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void fluxReturnsAllElements() {
 		TwoNodes.run(this.caller, this.pricing, (one, two) -> {
 			Flux<Quote> quotes = one.getBean(Prices.class).many("A", 3);

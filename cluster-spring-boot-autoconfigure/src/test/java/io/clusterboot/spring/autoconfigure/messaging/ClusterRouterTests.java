@@ -88,6 +88,7 @@ class ClusterRouterTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void routerCanSendToThisNodeOnly() {
 		ApplicationContextRunner first = this.node.withPropertyValues("clusterboot.routers.who.locality=local");
 		TwoNodes.run(first, this.node,
@@ -105,6 +106,7 @@ class ClusterRouterTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void messageWaitsForTheFirstMember() {
 		ApplicationContextRunner first = TwoNodes.runner()
 			.withPropertyValues("clusterboot.routers.who.role=pricing", "clusterboot.routers.who.await-members=1m");

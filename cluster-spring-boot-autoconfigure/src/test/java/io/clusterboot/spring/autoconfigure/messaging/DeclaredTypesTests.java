@@ -46,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * message to the member itself is encoded like any other.
  */
 @Tag("slow")
+@Tag("patient")
 class DeclaredTypesTests {
 
 	private static final Duration TIMEOUT = Patience.LIMIT;

@@ -36,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
+@Tag("patient")
 class ScopedBeanTests {
 
 	private final AtomicInteger instances = new AtomicInteger();

@@ -75,6 +75,7 @@ class SingletonServiceTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void withoutAChoiceEachInstanceAnswersAndTheLogWarns(CapturedOutput output) {
 		this.runner.withBean(Porter.class).run((context) -> {
 			assertThat(context.getBean(Door.class).isOpen()).isFalse();
@@ -84,6 +85,7 @@ class SingletonServiceTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aBeanThatRunsOnEachMemberFailsTheStartUnlessATestHasRegisteredIt() {
 		this.runner.withBean(PlainClerk.class)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("@OnOneMember"));
@@ -93,6 +95,7 @@ class SingletonServiceTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aBeanThatGetsTheLocalInstanceInsteadOfAClientIsNamed(CapturedOutput output) {
 		this.runner.withBean(Clerk.class)
 			.withBean("visitor", Visitor.class)

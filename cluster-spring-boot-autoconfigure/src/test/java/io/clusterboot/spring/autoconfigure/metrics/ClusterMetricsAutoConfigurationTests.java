@@ -34,6 +34,7 @@ class ClusterMetricsAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void metersShowTheCurrentState() {
 		this.contextRunner.withBean(MeterRegistry.class, SimpleMeterRegistry::new).run((context) -> {
 			MeterRegistry registry = context.getBean(MeterRegistry.class);
@@ -71,6 +72,7 @@ class ClusterMetricsAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void startsWithoutARegistry() {
 		this.contextRunner.withPropertyValues("management.defaults.metrics.export.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed());
@@ -78,6 +80,7 @@ class ClusterMetricsAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void backsOffIfTheApplicationDefinesClusterMetrics() {
 		ClusterMetrics own = new ClusterMetrics(this.cluster);
 		this.contextRunner.withBean(MeterRegistry.class, SimpleMeterRegistry::new)

@@ -34,6 +34,7 @@ class ClusterTopicMetricsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void metersAppearWhenATopicIsOpened() {
 		new ApplicationContextRunner().withUserConfiguration(Application.class)
 			.withPropertyValues("clusterboot.port=0")

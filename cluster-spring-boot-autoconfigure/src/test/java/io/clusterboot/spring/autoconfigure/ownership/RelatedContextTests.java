@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 
 /** Tests {@link OnOneMember} in the relatives of the context that has the cluster. */
 @Tag("slow")
+@Tag("patient")
 class RelatedContextTests {
 
 	private static final String PROBLEM = "is not that of the cluster";

@@ -36,6 +36,7 @@ class WorkAtShutdownTests {
 			"clusterboot.leave-timeout=15s, 30", "clusterboot.shutdown-work-timeout=5s, 5",
 			"clusterboot.shutdown-work-timeout=0, 1" })
 	@Tag("slow")
+	@Tag("patient")
 	void followsSpringUnlessTheTimeoutIsSet(String property, int seconds) {
 		GuardedApplication.runner()
 			.withPropertyValues(property)

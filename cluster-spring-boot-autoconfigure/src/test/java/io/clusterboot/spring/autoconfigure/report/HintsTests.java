@@ -38,6 +38,7 @@ import static org.awaitility.Awaitility.await;
  * start.
  */
 @Tag("slow")
+@Tag("patient")
 class HintsTests {
 
 	private static final String STRICT = "clusterboot.replica-report.strict=true";

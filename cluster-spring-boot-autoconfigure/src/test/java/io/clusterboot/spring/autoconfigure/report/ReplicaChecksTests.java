@@ -108,6 +108,7 @@ class ReplicaChecksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void oneLineMendsAllCachesThatAreNotAccepted() {
 		this.caching
 			.withPropertyValues("clusterboot.cache.names=stock",
@@ -132,6 +133,7 @@ class ReplicaChecksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void manyCachesGetAPatternAndOneThatCannotBeCoveredGetsItsReason() {
 		this.caching.run((context) -> {
 			CaffeineCacheManager manager = context.getBean(CaffeineCacheManager.class);
@@ -145,6 +147,7 @@ class ReplicaChecksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void namesACacheThatAPatternMatchesAndCannotCover() {
 		this.caching.withBean(FinalCaches.class).withPropertyValues("clusterboot.cache.names=*").run((context) -> {
 			context.getBean(CaffeineCacheManager.class)
@@ -158,6 +161,7 @@ class ReplicaChecksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void namesLocalRateLimiters() {
 		RateLimiterRegistry registry = RateLimiterRegistry.ofDefaults();
 		this.runner.withBean(RateLimiterRegistry.class, () -> registry)
@@ -175,6 +179,7 @@ class ReplicaChecksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void namesTheLocalStoreOfAGateway() {
 		this.runner
 			.withBean("store", AsyncProxyManager.class,
@@ -187,6 +192,7 @@ class ReplicaChecksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void createsNoBeanAndReportsACheckThatFails() {
 		BeanDefinitionCustomizer lazy = (bean) -> bean.setLazyInit(true);
 		this.caching.withBean("lazy", CacheManager.class, ConcurrentMapCacheManager::new, lazy)
@@ -220,6 +226,7 @@ class ReplicaChecksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void strictReportFailsALazyContextBeforeAnythingStarts() {
 		Consumer consumer = new Consumer();
 		ApplicationContextRunner strict = this.caching.withBean(Jobs.class)

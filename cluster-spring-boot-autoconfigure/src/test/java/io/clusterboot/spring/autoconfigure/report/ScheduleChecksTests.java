@@ -59,6 +59,7 @@ import static org.mockito.Mockito.verifyNoInteractions;
  * about work that belongs on each member.
  */
 @Tag("slow")
+@Tag("patient")
 class ScheduleChecksTests {
 
 	private static final String NEVER = "0 0 2 29 2 *";

@@ -82,6 +82,7 @@ class LongWorkTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aPauseOfTheProcessDoesNotUseUpTheGracePeriod() throws InterruptedException {
 		Work work = new Work("job", 60, null);
 		work.lost = true;

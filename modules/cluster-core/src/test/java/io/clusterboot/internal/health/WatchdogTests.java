@@ -16,12 +16,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link Watchdog}.
  */
-@Tag("slow")
 class WatchdogTests {
 
 	private final BlockingQueue<String> steps = new LinkedBlockingQueue<>();
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void checksOnlyTheThreadsUntilAFeatureHasWork() throws InterruptedException {
 		try (Watchdog watchdog = new Watchdog()) {
 			watchdog.watchThread("timer", () -> !this.steps.add("thread"));
@@ -46,6 +47,7 @@ class WatchdogTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void restsWithoutWork() throws InterruptedException {
 		try (Watchdog watchdog = new Watchdog()) {
 			watchdog.configure(WatchdogSettings.DEFAULT, (problems) -> this.steps.add("end"));

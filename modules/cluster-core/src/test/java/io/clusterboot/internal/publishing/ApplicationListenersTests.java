@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests what waits behind a listener that is stuck. */
 @Tag("slow")
+@Tag("patient")
 class ApplicationListenersTests {
 
 	private static final NodeId SELF = new NodeId(new NodeAddress("a", 1), 1);

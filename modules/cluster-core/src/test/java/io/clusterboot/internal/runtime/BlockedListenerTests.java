@@ -125,6 +125,7 @@ class BlockedListenerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aBurstOfCommandsCompletesInOrder() {
 		this.node.join();
 		List<CompletableFuture<Boolean>> inOrder = new ArrayList<>();

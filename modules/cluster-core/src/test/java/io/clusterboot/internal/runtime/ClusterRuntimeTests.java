@@ -292,6 +292,7 @@ class ClusterRuntimeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aRemovedNodeRejoinsWithANewIncarnation() throws Exception {
 		this.behaviour = (engine, input) -> {
 			if (input instanceof Input.Start && engine.previous.contacts().isEmpty()) {
@@ -438,6 +439,7 @@ class ClusterRuntimeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aDowningDecisionIsPublishedAfterItsStateAndKeptForTheNextIncarnation() throws Exception {
 		NodeId gone = new NodeId(new NodeAddress("other", 7001), 1);
 		this.behaviour = (engine, input) -> {

@@ -35,6 +35,7 @@ class EngineWarmUpTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void formClusterStartsTwoNodesOverTheNetworkAndClosesThem() throws InterruptedException {
 		EngineWarmUp warmUp = new EngineWarmUp(() -> observed(new GrpcTransport(null, (server) -> {
 		}, (channel) -> {

@@ -29,6 +29,7 @@ class MetadataOverGrpcTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void entriesArriveWheneverTheyArePutDuringAStart() {
 		this.cluster.form(1);
 		try (ClusterRuntime node = unboundNode(List.of(this.cluster.node(0).self().address()))) {
@@ -42,6 +43,7 @@ class MetadataOverGrpcTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void theEntriesOfTheApplicationOutlastARejoinAndThoseOfFeaturesDoNot() {
 		ClusterRuntime node = this.cluster.form(2).node(1);
 		assertThat(node.putMetadata(Map.of("shelf", "7"))).succeedsWithin(Patience.LIMIT);

@@ -72,6 +72,7 @@ class ContactPointLookupTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aFollowerAsksTheOtherSourcesAgainOnlyWhenTheMembersChange() throws InterruptedException {
 		ClusterState follower = STARTING.toBuilder()
 			.clusterId(new ClusterId(1, 1))
@@ -89,6 +90,7 @@ class ContactPointLookupTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aLeaderAsksTheOtherSourcesAfterEachAttemptThatTakesLong() throws InterruptedException {
 		this.registry.away = true;
 		ClusterState leader = STARTING.toBuilder().clusterId(new ClusterId(1, 1)).leader(SELF).build();

@@ -154,6 +154,7 @@ class OutsidersTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void noAlarmWhileProcessesCrashOrLeaveAndAreReplacedAtTheSameAddress() {
 		SplittableRandom random = new SplittableRandom(55);
 		for (int process = 0; process < 500; process++) {

@@ -108,6 +108,7 @@ class LoadReporterTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void samplesTheManagementBeansOfTheJdk() throws Exception {
 		this.node.join(1);
 		try (LoadReporter reporter = new LoadReporter(this.node, () -> 70_000)) {

@@ -95,6 +95,7 @@ class HostileMessageTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void otherMembersAreServedWhileAPeerSendsBrokenMessages() throws Exception {
 		NodeId hostile = this.nodes.add().id();
 		this.nodes.awaitUp(3);

@@ -64,6 +64,7 @@ class LeavingTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aLeavingMemberWaitsUntilItsSentMessagesAreHandled() throws Exception {
 		CountDownLatch later = new CountDownLatch(1);
 		AtomicInteger handled = new AtomicInteger();
@@ -111,6 +112,7 @@ class LeavingTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aLeavingMemberWaitsForAHandlerOnlyUntilTheTimeout() throws Exception {
 		CountDownLatch never = new CountDownLatch(1);
 		AtomicInteger handled = new AtomicInteger();

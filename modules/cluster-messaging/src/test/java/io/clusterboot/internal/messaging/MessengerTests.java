@@ -383,6 +383,7 @@ class MessengerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aBlockingSenderWaitsForRoomInTheQueueAndLosesNoMessage() {
 		CountDownLatch later = new CountDownLatch(1);
 		Queue<Integer> handled = new ConcurrentLinkedQueue<>();
@@ -406,6 +407,7 @@ class MessengerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aBlockingSenderFailsAfterTheTimeoutIfTheQueueStaysFull() {
 		CountDownLatch never = new CountDownLatch(1);
 		try (Nodes nodes = new Nodes(2, blocking(Duration.ofMillis(300)))) {

@@ -41,6 +41,7 @@ class OfferExchangeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void fiveThousandHandlersPassTheSmallestPayloadAndTakeNoRoomFromTheMetadata() {
 		try (Nodes nodes = new Nodes(1, Nodes.patientSettings().toBuilder().maxPayloadBytes(1024).build())) {
 			Nodes.Node worker = nodes.add(Nodes.patientSettings());
@@ -58,6 +59,7 @@ class OfferExchangeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void theNextIncarnationHasTheSameOffers() {
 		try (Nodes nodes = new Nodes(1)) {
 			Nodes.await("there is a leader", () -> nodes.node(0).runtime().state().leader() != null);

@@ -223,6 +223,7 @@ class ClusterTopicsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void unknownTypesAndMalformedMessagesAreGapsAndFailuresStayWithTheirListener() throws Exception {
 		DefaultTopic<String> raw = this.here.toOthers("mixed", new TopicFormat<>() {
 
@@ -266,6 +267,7 @@ class ClusterTopicsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void refusesBadInputAndCarriesTheLargestMessageInAllTopics() throws Exception {
 		for (String name : List.of("", " ", "a\nb", "x".repeat(201), "clusterboot.events", "\ud800")) {
 			assertThatIllegalArgumentException().isThrownBy(() -> this.here.topic(name, String.class));

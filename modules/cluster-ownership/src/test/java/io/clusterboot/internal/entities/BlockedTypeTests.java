@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Tests the limits that the types share at a caller. */
 @Tag("slow")
+@Tag("patient")
 class BlockedTypeTests {
 
 	private static final EntityKey OTHER = new EntityKey("Other", "a");

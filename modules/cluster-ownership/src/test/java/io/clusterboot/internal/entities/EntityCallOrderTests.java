@@ -35,6 +35,7 @@ class EntityCallOrderTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void callsThatWaitForAHostKeepTheirOrderAroundThoseThatFail() {
 		this.nodes.settings = new EntitySettings(Patience.or(Duration.ofSeconds(30)),
 				new MailboxLimits(10, 10_000, 1 << 26, 4, 4));
@@ -86,6 +87,7 @@ class EntityCallOrderTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void callsBehindAnotherEndWithTheirTimeoutOrTheirNode() {
 		this.nodes.settings = new EntitySettings(Duration.ofMillis(500), MailboxLimits.DEFAULT);
 		Node caller = this.nodes.startCaller();

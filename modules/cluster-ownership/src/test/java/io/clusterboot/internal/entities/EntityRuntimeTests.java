@@ -152,6 +152,7 @@ class EntityRuntimeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aBlockedEntityWithMoreThanAWindowOfCallsDelaysNoOther() {
 		Node host = this.nodes.startHost();
 		Node caller = this.nodes.startCaller();
@@ -167,6 +168,7 @@ class EntityRuntimeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aNodeThatHasLeftGetsTheAnswersToItsCalls() {
 		Node host = this.nodes.startHost();
 		Node caller = this.nodes.startCaller();
@@ -246,6 +248,7 @@ class EntityRuntimeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aShutdownInterruptsAndCancelsCallsAfterItsTimeout() {
 		this.nodes.shutdownTimeout = Duration.ofMillis(300);
 		Node caller = this.nodes.startCaller();

@@ -217,6 +217,7 @@ class JobBoardTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void allMembersEndWithTheWholeHistoryDespiteLostMessagesAndReplacedMembers() {
 		for (int seed = 0; seed < 100; seed++) {
 			Random random = new Random(seed);

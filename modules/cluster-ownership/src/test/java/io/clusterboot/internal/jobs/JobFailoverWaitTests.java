@@ -19,6 +19,7 @@ import static org.mockito.Mockito.mock;
 
 /** Tests at which checks {@link JobFailover} moves a job that has no thread. */
 @Tag("slow")
+@Tag("patient")
 class JobFailoverWaitTests {
 
 	private final List<Integer> moves = new ArrayList<>();

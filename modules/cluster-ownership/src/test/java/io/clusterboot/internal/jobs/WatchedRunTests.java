@@ -19,6 +19,7 @@ import static org.mockito.Mockito.mock;
 
 /** Tests when a run is slow, and whose thread is interrupted. */
 @Tag("slow")
+@Tag("patient")
 class WatchedRunTests {
 
 	private final JobReports reports = mock();

@@ -153,6 +153,7 @@ class ClosedLockTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4 })
 	@Tag("slow")
+	@Tag("patient")
 	void noOrderOrRepetitionOfMessagesMakesAnEndedHoldTheReason(int seed) {
 		Random random = new Random(seed);
 		Map<Processes.Process, Attempt> attempts = new HashMap<>();

@@ -30,6 +30,7 @@ class ManyLocksTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aRenewalHasNoClaimsAndANewLeaderLearnsTwentyThousandLongNames() {
 		Processes processes = recorded(Capacity.DEFAULT, UnaryOperator.identity());
 		Processes.Process holder = processes.get(2);
@@ -127,6 +128,7 @@ class ManyLocksTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8 })
 	@Tag("slow")
+	@Tag("patient")
 	void lostRepeatedAndLateBatchesAreRepaired(int seed) {
 		Processes processes = new Processes(3, false, SMALL);
 		Random random = new Random(seed);

@@ -77,6 +77,7 @@ class MessageConverterTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aMessageThatIsCutOffIsRefusedWhereTheGeneratedClassRefusesIt() {
 		for (int seed = 0; seed < 10; seed++) {
 			byte[] report = encode(new RandomMessages(seed).report()).bytes();

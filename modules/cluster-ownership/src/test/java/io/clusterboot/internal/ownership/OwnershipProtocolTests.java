@@ -369,6 +369,7 @@ class OwnershipProtocolTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aLeaderUsesNoTokenAboveItsLimitAndAsksForMoreInTime() {
 		Processes.Process process = this.processes.get(2);
 		long limit = this.processes.term().number() + 70_000;

@@ -36,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * such a socket.
  */
 @Tag("slow")
+@Tag("patient")
 class DirectWriteFallbackTests {
 
 	private static final TlsMaterial TLS = TlsMaterial.of(new QuickKeys().accepting());

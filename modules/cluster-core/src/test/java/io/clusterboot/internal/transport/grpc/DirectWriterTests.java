@@ -69,6 +69,7 @@ class DirectWriterTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Tag("slow")
+	@Tag("patient")
 	void bothWaysKeepTheOrderAndTheSmallestWindowsOfHttp2(boolean secure) throws Exception {
 		try (Talk talk = talk(secure, (server) -> server.flowControlWindow(65_535),
 				(channel) -> channel.flowControlWindow(65_535))
@@ -86,6 +87,7 @@ class DirectWriterTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void bothWaysKeepTheOrderOfTlsWhileItsKeysChange() throws Exception {
 		try (Talk talk = talk(true).open(WINDOW)) {
 			SSLEngine engine = talk.dialling.socket().pipeline().get(SslHandler.class).engine();
@@ -129,6 +131,7 @@ class DirectWriterTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Tag("slow")
+	@Tag("patient")
 	void fullSocketNeitherBlocksASenderNorLosesWhatItHasTaken(boolean secure) throws Exception {
 		try (Talk talk = talk(secure, (server) -> server.withOption(ChannelOption.SO_RCVBUF, 1),
 				(channel) -> channel.withOption(ChannelOption.SO_SNDBUF, 1))
@@ -272,6 +275,7 @@ class DirectWriterTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void sendersKeepNoDirectMemory() throws Exception {
 		BufferPoolMXBean direct = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)
 			.stream()
@@ -299,6 +303,7 @@ class DirectWriterTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void leavesTheWritingToGrpcIfDisabledOrWithAMemberOfTheFirstRelease() throws Exception {
 		try (Talk disabled = talk(false); Talk first = talk(false).open(0)) {
 			disabled.dialling.transport.disableDirectWrites();

@@ -80,6 +80,7 @@ class GrpcTransportTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void thePortIsFreeAsSoonAsTheTransportIsClosed() {
 		NodeAddress address = this.second.address();
 		this.second.close();

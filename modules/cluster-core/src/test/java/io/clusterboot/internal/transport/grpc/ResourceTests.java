@@ -26,6 +26,7 @@ class ResourceTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void transportsShareThreadsThatEndWithTheLastTransport() throws InterruptedException {
 		List<Peer> peers = new ArrayList<>();
 		try {

@@ -71,6 +71,7 @@ class RoutesTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aMemberIsCalledAtOnceWhateverBecameOfItsOldAddress() throws IOException {
 		NamedNode caller = seed(null);
 		NamedNode member = join(caller, null);
@@ -186,6 +187,7 @@ class RoutesTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aChannelOfTheApplicationWaitsForASlowNameServer() {
 		Peer mapped = add(Peer.at(new NodeAddress(OLD.getHostAddress(), 0)));
 		Peer direct = add(Peer.at(new NodeAddress(NEW.getHostAddress(), mapped.address().port())));

@@ -91,6 +91,7 @@ class SharedConnectionTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void conversationThatIsNotReadDelaysNoOtherStream() throws Exception {
 		Link link = link();
 		Ends unread = converse(false);
@@ -107,6 +108,7 @@ class SharedConnectionTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void frameOfALinkOvertakesTheMessagesThatWait() throws Exception {
 		Link link = link();
 		Ends bulk = converse(true);
@@ -144,6 +146,7 @@ class SharedConnectionTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void attemptOutlivesTheCallsThatTimeOut() {
 		this.proxy.hold();
 		for (int i = 0; i < 3; i++) {
@@ -157,6 +160,7 @@ class SharedConnectionTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void attemptsWithoutAnAnswerDelayNoOtherOne() throws IOException {
 		for (int i = 0; i < Runtime.getRuntime().availableProcessors() + 4; i++) {
 			this.first.dial(new NodeAddress("127.0.0.1", this.proxy.silentPort()));
@@ -167,6 +171,7 @@ class SharedConnectionTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void attemptAfterATimeoutWaitsTwiceAsLong() throws Exception {
 		ChannelPool pool = new ChannelPool(new ChannelFactory(null, new Sockets(), (channel) -> {
 		}), EventLoops.acquire(), 200);

@@ -80,6 +80,7 @@ class MailboxesTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void nothingRemainsOfManyIds() {
 		use(new MailboxLimits(100, 10, 1000, 1, 1));
 		IntStream.range(0, 5000).forEach((i) -> serve("id-" + i));

@@ -40,6 +40,7 @@ class SpreadTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aPlanThatIsCarriedOutStays() {
 		for (int round = 0; round < 100; round++) {
 			IdList ids = randomIds(this.random.nextInt(2000));

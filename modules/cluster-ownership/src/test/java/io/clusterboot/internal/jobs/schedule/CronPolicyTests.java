@@ -112,6 +112,7 @@ class CronPolicyTests {
 	@CsvSource({ "Europe/Berlin, 2026", "America/New_York, 2026", "Australia/Lord_Howe, 2026", "America/Santiago, 2026",
 			"America/Havana, 2026", "Africa/Cairo, 2025", "Antarctica/Troll, 2026", "Pacific/Apia, 2011" })
 	@Tag("slow")
+	@Tag("patient")
 	void changingOwnersRunWhatADaemonWouldThatPollsTheClock(ZoneId zone, int year) {
 		List<String> fixed = List.of("@daily", "@weekly", "0 0 2 * * *", " 0  30 2 * * ?", "0 45 1,23 * * *",
 				"0 15,45 0-3 * * *", "0 0 2/12 * * *", "0 15 2 ? * 7L");

@@ -321,6 +321,7 @@ class RunLedgerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aReleasedOwnerCanSaveTheCheckpointWheneverItsOwnFormFits() {
 		this.next = NextOwner.ANY_BUILD;
 		for (int tenants = 1; tenants <= 130; tenants += 3) {

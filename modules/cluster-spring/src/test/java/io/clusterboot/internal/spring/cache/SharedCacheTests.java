@@ -333,6 +333,7 @@ class SharedCacheTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void moreLoadsThanWaitForTheirReviewAllStay() {
 		int keys = 3 * Reviews.CAPACITY / 2;
 		for (int key = 0; key < keys; key++) {
@@ -533,6 +534,7 @@ class SharedCacheTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void readerThatHoldsALockOfTheProviderDoesNotWaitForAReviewThatNeedsIt() throws Exception {
 		this.one.cache().evict("a");
 		pass(BOUND);

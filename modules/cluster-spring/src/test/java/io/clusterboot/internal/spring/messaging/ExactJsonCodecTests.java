@@ -321,6 +321,7 @@ class ExactJsonCodecTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("patient")
 	void aLargeSetOfObjectsWithoutEqualsArrives() {
 		record Batch(Set<Stamped> all) {
 		}

@@ -131,6 +131,7 @@ class OwnSeedSearchTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "10.0.0.9" })
 	@Tag("slow")
+	@Tag("patient")
 	void waitsUntilTheNameOfTheMachineLeadsToIt(String outdated) {
 		this.machine.named("shop-0.nodes.prod.svc").resolve("shop-0.nodes", outdated);
 		CompletableFuture<NodeAddress> found = CompletableFuture.supplyAsync(() -> find("shop-1.nodes shop-0.nodes"));
