@@ -74,7 +74,7 @@ class ContractRulesTests {
 		return AnnotationSupport.isAnnotated(element, Disabled.class)
 				|| AnnotationSupport.findRepeatableAnnotations(element, Tag.class)
 					.stream()
-					.anyMatch((tag) -> !tag.value().equals("slow"));
+					.anyMatch((tag) -> !List.of("slow", "patient").contains(tag.value()));
 	}
 
 	private static Set<String> usesOfInternals(List<Class<?>> tests) throws IOException {
