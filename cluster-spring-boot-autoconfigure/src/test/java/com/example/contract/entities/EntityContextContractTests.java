@@ -90,6 +90,8 @@ class EntityContextContractTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void reachesActivationsAndNestedCallsButNoTimerAndNoOtherCaller() {
 		local(Office.class, Checks.class).withPropertyValues(KEYS).run((context) -> assertCarried(context, context));
 	}

@@ -42,12 +42,16 @@ class EntityHostContractTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void timerOfAnIdleEntityIsNotDroppedInSilence(CapturedOutput output) {
 		counter(this.members.start(OpenCounter.class, "clusterboot.enabled=false", "idle=50ms"), "idle").closeLater();
 		Members.await(() -> output.getAll().contains("Timers dropped: the instance of Counter 'idle'"));
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void timerOfAHostThatStopsIsNotDroppedInSilence(CapturedOutput output) {
 		counter(this.members.start(OpenCounter.class), "moved").closeLater();
 		this.members.close();

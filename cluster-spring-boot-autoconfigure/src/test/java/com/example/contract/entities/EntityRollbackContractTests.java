@@ -101,6 +101,8 @@ class EntityRollbackContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "template", "manager", "savepoint", "commit", "operator", "callback", "thread",
 			"named template", "savepoint in a callback", "named operator", "object for a template" })
+	@Tag("slow")
+	@Tag("patient")
 	void rollbackInsideAMethodDiscardsQuietly(String way, CapturedOutput output) {
 		assertThat(this.basket.addAndRollBack(way)).isEqualTo(2);
 		assertThat(this.basket.size()).isZero();
@@ -110,6 +112,8 @@ class EntityRollbackContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "proxy of a bean", "template of a bean", "interface of a bean", "event for a bean" })
+	@Tag("slow")
+	@Tag("patient")
 	void rollbackOfAnotherBeanKeepsTheInstance(String way) {
 		this.basket.addAndRollBack(way);
 		assertThat(this.basket.size()).isEqualTo(2);

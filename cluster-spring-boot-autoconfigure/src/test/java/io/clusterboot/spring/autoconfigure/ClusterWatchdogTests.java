@@ -121,6 +121,8 @@ class ClusterWatchdogTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void workThatOutlastsItsKeyIsStuckWithoutALongestTime() {
 		this.runner.run((first) -> joining(first).withUserConfiguration(BlockedJob.class)
 			.withPropertyValues("clusterboot.shutdown-timeout=100ms")

@@ -96,6 +96,8 @@ class SecretSetupTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void backsOffWithATransportOfTheApplication() {
 		this.contextRunner.withBean(FakeCluster.class)
 			.withBean(Transport.class, () -> mock(Transport.class))

@@ -74,12 +74,16 @@ class StuckListenerTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void aListenerBean() {
 		runWith(new ListenerBean(),
 				(context) -> awaitReport(context, "$ListenerBean.onApplicationEvent' for MemberUpEvent"));
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void aSubscriber() {
 		runWith(new Object(), (context) -> {
 			context.getBean(Cluster.class).subscribe(this::onEvent);
@@ -116,6 +120,8 @@ class StuckListenerTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void aListenerClosesTheContext(CapturedOutput output) {
 		runWith(new Object(), (context) -> {
 			context.getBean(Cluster.class).subscribe((event) -> {
@@ -128,6 +134,8 @@ class StuckListenerTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void aListenerThatIsBusyAtAShutdownWaitsForNoLockAndIsStillOnAMember() {
 		runWith(new Object(), (context) -> {
 			Cluster cluster = context.getBean(Cluster.class);

@@ -194,6 +194,8 @@ class RouterOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void messagesWaitForTheFirstMember() {
 		RouterSettings settings = RouterSettings.builder("early", RoutingStrategy.ROUND_ROBIN, "early")
 			.locality(Locality.REMOTE)

@@ -11,9 +11,9 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.ownership.LockStatus;
+import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.ownership.LockNotAcquiredException.Reason;
 import io.clusterboot.settings.ClusterSettings;
-import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.standalone.ClusterNode;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +39,8 @@ class LockReasonsTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void anotherHolderAndTheEndOfTheNodeAreReasons() throws Exception {
 		ClusterNode node = this.nodes.start();
 		AsyncClusterLock lock = node.locks().acquireAsync("a\nb", Patience.LIMIT).get();

@@ -75,6 +75,7 @@ class AuthorityTests {
 
 	@ParameterizedTest
 	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ONE_SEED")
+	@Tag("slow")
 	void aLeaderThatLeavesHandsOverWithoutAWait(Topology topology) {
 		forSeeds(topology, 3, () -> {
 			SimulatedNode leader = leader();
@@ -165,6 +166,7 @@ class AuthorityTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "DATABASE", "KUBERNETES" })
+	@Tag("slow")
 	void aNodeOutsideRulesNothingOutWhileALeaderOrADeputyLives(Topology topology) {
 		forSeeds(topology, 4, () -> {
 			SimulatedNode outsider = others(leader()).get(0);
@@ -201,6 +203,7 @@ class AuthorityTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "THREE_SEEDS", "DATABASE" })
+	@Tag("slow")
 	void downInterruptsOnlyTheWorkOfItsMember(Topology topology) {
 		forSeeds(topology, 3, () -> {
 			SimulatedNode sick = others(leader()).get(0);

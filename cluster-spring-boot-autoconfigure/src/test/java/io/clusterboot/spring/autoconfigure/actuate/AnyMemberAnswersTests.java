@@ -105,6 +105,8 @@ class AnyMemberAnswersTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void masksCredentialsOnlyInProblemsWithAnExceptionOfTheApplication() {
 		List<Problem> problems = new CopyOnWriteArrayList<>(
 				List.of(new Problem(Problem.Type.UNREAD_IDS, "password=s3cret fails"),
@@ -116,6 +118,8 @@ class AnyMemberAnswersTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void saysWhetherACacheIsCoherentAndWhyNot() {
 		await().untilAsserted(() -> assertThat(states("caches/eu~2Fprices")).containsExactly("coherent"));
 		assertThat(read("caches/eu~2Fprices").path("ok").asBoolean()).isTrue();
@@ -127,6 +131,8 @@ class AnyMemberAnswersTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void findsACacheThatIsNotSharedButCreatesNone() {
 		String path = "caches/" + PathSegment.of(TEXT);
 		assertThat(read(path).toString()).contains("\"ok\":false", "no member that keeps");
@@ -136,6 +142,8 @@ class AnyMemberAnswersTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void namesTheHolderAndTheWaitersOfALock() throws Exception {
 		String path = "locks/" + PathSegment.of(TEXT);
 		FutureTask<Void> waiter = new FutureTask<>(() -> {
@@ -154,6 +162,8 @@ class AnyMemberAnswersTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void findsAnEntityWithoutActivatingItOrWaitingForItsCall() {
 		String path = "entities/Door/" + PathSegment.of(TEXT);
 		await().untilAsserted(
@@ -178,6 +188,8 @@ class AnyMemberAnswersTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void namesAnIdThatKeepsFailingWithoutItsCredentials() {
 		await().until(() -> read("entities").at("/hosts/1/failing").asInt(0) == 1);
 		JsonNode hosts = read("entities").path("hosts");

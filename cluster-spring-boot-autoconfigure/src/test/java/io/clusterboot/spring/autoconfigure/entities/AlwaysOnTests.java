@@ -80,6 +80,8 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void springDoesNotScheduleAnInstanceAndItsProxyApplies() {
 		this.plant.ids.add("a");
 		List<Boolean> inTransaction = new CopyOnWriteArrayList<>();
@@ -107,6 +109,8 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void activeInstanceStartsItsSchedulesWhenItIsListed() {
 		local(Called.class).withPropertyValues("idle=1h").run((context) -> {
 			device(context, "a").check(true);
@@ -192,6 +196,8 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void runsWithLazyInitialization() {
 		this.plant.ids.add("a");
 		member(Worker.class, Scheduling.class)
@@ -201,6 +207,8 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void badIdStopsNoOther(CapturedOutput output) {
 		this.plant.query = () -> Arrays.asList(null, "", "x".repeat(256), "a", "a");
 		local(Worker.class).run((context) -> {
@@ -245,6 +253,8 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void startsAgainAfterARollback() {
 		this.plant.ids.add("a");
 		this.plant.onRun = (id) -> {
@@ -260,6 +270,8 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void failedCallsNeitherKeepItOffNorRepeatItsRuns() {
 		this.plant.ids.add("a");
 		local(Called.class).run((context) -> {
@@ -275,6 +287,8 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void checkedExceptionOfARunIsItsCause() {
 		this.plant.ids.add("a");
 		local(Disconnected.class).run((context) -> await()
@@ -284,6 +298,8 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void otherThreadsHandItTasksInOrderUpToTheSizeOfItsMailbox() {
 		this.plant.ids.add("a");
 		local(Called.class).withPropertyValues("clusterboot.entities.mailbox-size=100").run((context) -> {
@@ -303,6 +319,8 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void failedTaskFailsThoseBehindItAndTheEntityStartsAgain() {
 		this.plant.ids.add("a");
 		local(Called.class).run((context) -> {

@@ -67,6 +67,8 @@ class EntityDeadlineTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void firesAgainUntilItsTaskSucceeds() {
 		this.table.failures.set(3);
 		this.table.ends.put("a", Instant.now());
@@ -75,6 +77,8 @@ class EntityDeadlineTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void firesIfAnotherProgramHasStoredItForAnActiveInstance(CapturedOutput output) {
 		local().run((context) -> {
 			reservation(context, "a").touch();
@@ -96,6 +100,8 @@ class EntityDeadlineTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void backlogFitsThroughSmallLimits() {
 		IntStream.range(0, Integer.getInteger("deadlines.backlog", 1000))
 			.forEach((id) -> this.table.ends.put("id-" + id, Instant.EPOCH));
@@ -110,6 +116,8 @@ class EntityDeadlineTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void badIdsAreReportedAndDelayNoOthers(CapturedOutput output) {
 		this.table.query = (time) -> Stream
 			.concat(Stream.of(null, "x".repeat(256), "forgotten"), this.table.ends.keySet().stream())
@@ -154,6 +162,8 @@ class EntityDeadlineTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void droppedTimerIsCountedAndLoggedUnlessItWasCancelled(CapturedOutput output) {
 		EntityApplications.local(Unstored.class).run((context) -> {
 			reservation(context, "cancelled").holdFor(60_000);

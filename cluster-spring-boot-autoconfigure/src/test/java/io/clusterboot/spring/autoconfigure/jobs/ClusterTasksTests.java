@@ -141,6 +141,8 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void withoutAClusterEachKindIsAnOrdinaryTask() {
 		with(this.application, ClusterTasksTests::scheduleEachKind).withPropertyValues(DISABLED)
 			.run((context) -> GuardedApplication.journal(context).awaitEntries(KINDS));

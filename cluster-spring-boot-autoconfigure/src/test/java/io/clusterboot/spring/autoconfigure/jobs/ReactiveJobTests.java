@@ -52,6 +52,8 @@ class ReactiveJobTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void aCancelledScheduleKeepsItsKeyUntilItsPublisherCompletes() {
 		GuardedApplication.runner(Pending.class, Releases.class)
 			.withPropertyValues("spring.task.scheduling.pool.size=2")
@@ -71,6 +73,8 @@ class ReactiveJobTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void runsDoNotOverlapAndKnowTheirJobRun() {
 		GuardedApplication.runner(Delayed.class).run((context) -> {
 			Journal journal = GuardedApplication.journal(context);

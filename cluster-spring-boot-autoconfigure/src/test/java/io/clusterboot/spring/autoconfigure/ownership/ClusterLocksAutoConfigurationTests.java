@@ -117,6 +117,8 @@ class ClusterLocksAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void onRequestAnApplicationBecomesReadyOnlyWhenItGetsLocks() throws IOException {
 		int port = freePort();
 		String seeds = "--clusterboot.seed-nodes=127.0.0.1:" + port;

@@ -125,6 +125,8 @@ class OnOneMemberTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void aMemberWithoutTheRoleDoesNotTakePart() {
 		STEPS.clear();
 		this.contextRunner.withUserConfiguration(WorkerOnly.class).run((first) -> {
@@ -175,6 +177,8 @@ class OnOneMemberTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void theEndpointAndTheMetersShowWhoOwnsWhat() {
 		ApplicationContextRunner runner = this.contextRunner.withUserConfiguration(Importer.class)
 			.withConfiguration(AutoConfigurations.of(MetricsAutoConfiguration.class,
@@ -210,6 +214,8 @@ class OnOneMemberTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void runsDoNotOverlapWithASchedulerThatStartsAThreadForEachRun() {
 		this.contextRunner.withUserConfiguration(SlowJob.class).run((context) -> {
 			SlowJob job = context.getBean(SlowJob.class);
@@ -219,6 +225,8 @@ class OnOneMemberTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void aJobThatDoesNotEndIsInterruptedWhenTheApplicationStops() {
 		AtomicReference<EndlessJob> job = new AtomicReference<>();
 		this.contextRunner.withUserConfiguration(EndlessJob.class)

@@ -15,6 +15,7 @@ import io.clusterboot.testsupport.Patience;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringApplication;
@@ -49,6 +50,8 @@ class ClusterLockProviderTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void acceptsAllNamesAndTimesThatShedLockAccepts() throws Exception {
 		try (ConfigurableApplicationContext context = start()) {
 			awaitLocks(context);

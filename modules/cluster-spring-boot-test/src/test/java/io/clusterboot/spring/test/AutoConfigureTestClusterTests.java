@@ -150,6 +150,8 @@ class AutoConfigureTestClusterTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void assertsThatTheReplicaReportHasNoOpenItem() {
 		ReplicaReportAssert.assertThatReplicaReport(this.context).hasNoOpenItems();
 		this.context.getBean(ConcurrentMapCacheManager.class).getCache("100%s");

@@ -10,6 +10,7 @@ import io.clusterboot.internal.bucket4j.protocol.BucketProtocol.Served;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.clusterboot.simulator.buckets.BucketProcess.CAPACITY;
@@ -203,6 +204,7 @@ class BucketsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void underRandomFaultsNoRequestWaitsAndTheOwnerEndsWithTheEmptiestCopy() {
 		forSeeds(4, (seed) -> {
 			this.buckets.unreliable = seed % 2 == 0;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import io.clusterboot.simulator.schedule.Schedule;
 import io.clusterboot.simulator.schedule.ScheduleReader;
 import io.clusterboot.simulator.schedule.ScheduleWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ class SimulatorMainTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void listsTheScenarios() {
 		assertThat(run("list")).isZero();
 		assertThat(this.out.toString().lines()).hasSizeGreaterThan(30)
@@ -49,6 +51,7 @@ class SimulatorMainTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void printsTheResultOfARun() {
 		assertThat(run("run", "formation", "--nodes", "3", "--seed", "5")).isZero();
 		assertThat(this.out.toString()).startsWith("passed formation, 3 nodes, seed 5")
@@ -57,6 +60,7 @@ class SimulatorMainTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void printsOneLineOfJsonWithAllFields() {
 		assertThat(run("run", "formation", "--nodes", "3", "--json")).isZero();
 		assertThat(this.out.toString().lines()).hasSize(1);
@@ -79,6 +83,7 @@ class SimulatorMainTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void printsManySeedsAsJsonLinesOrAsASummary() {
 		assertThat(run("run", "formation", "--nodes", "3", "--seeds", "98-102", "--json", "--threads", "2")).isZero();
 		assertThat(this.out.toString()
@@ -92,6 +97,7 @@ class SimulatorMainTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void printsTheCommandThatReproducesAFailure() throws IOException {
 		String file = file(FAILING);
 		assertThat(run("run", "--file", file, "--seed", "7", "--minutes", "0.5", "--set", "clusterboot.min-members=2"))
@@ -104,6 +110,7 @@ class SimulatorMainTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void printsOnlyTheFailuresOfManySeeds() throws IOException {
 		assertThat(run("run", "--file", file(FAILING), "--seeds", "1-3")).isEqualTo(1);
 		assertThat(this.out.toString()).contains("FAILED planted, 3 nodes, seed 1", "FAILED planted, 3 nodes, seed 3",
@@ -112,6 +119,7 @@ class SimulatorMainTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void writesTheTraceFromTheFirstFault() throws IOException {
 		Path file = this.folder.resolve("leave.txt");
 		assertThat(run("run", "leave", "--nodes", "5", "--trace", file.toString())).isZero();
@@ -119,6 +127,7 @@ class SimulatorMainTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void appliesSettingsToTheNodes() {
 		assertThat(run("run", "pause-60s", "--nodes", "3", "--set", "clusterboot.downing.stable-after=5m"))
 			.isEqualTo(1);
@@ -146,6 +155,7 @@ class SimulatorMainTests {
 					dance                                                   | dance
 					""",
 			quoteCharacter = '"')
+	@Tag("slow")
 	void rejectsInvalidUsageWithExitCodeTwo(String line, String message) {
 		assertThat(run(line.split(" +"))).isEqualTo(2);
 		String expected = message.trim();
@@ -154,12 +164,14 @@ class SimulatorMainTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void showsTheUsageWithoutArguments() {
 		assertThat(run()).isEqualTo(2);
 		assertThat(this.err.toString()).contains("list", "run");
 	}
 
 	@Test
+	@Tag("slow")
 	void reportsTheLineOfAMistakeInAFile() throws IOException {
 		String file = file("name: x\nfaults:\n  - {crash: 9, at: 5s}\n");
 		assertThat(run("run", "--file", file)).isEqualTo(2);
@@ -167,6 +179,7 @@ class SimulatorMainTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void runsAScheduleThatWasWritten() throws IOException {
 		Schedule schedule = ScheduleReader.read(FAILING);
 		assertThat(run("run", "--file", file(ScheduleWriter.write(schedule)))).isEqualTo(1);

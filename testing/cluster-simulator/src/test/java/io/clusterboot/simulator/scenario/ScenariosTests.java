@@ -32,6 +32,7 @@ class ScenariosTests {
 
 	@ParameterizedTest
 	@FieldSource("BASIC")
+	@Tag("slow")
 	void basicScenarioPassesWithTheSmallestNumberOfNodes(String name) {
 		assertPasses(name);
 	}

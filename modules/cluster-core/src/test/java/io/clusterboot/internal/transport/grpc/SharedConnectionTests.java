@@ -75,6 +75,8 @@ class SharedConnectionTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void linkKeepsTheOrderOfItsFramesWhileTheWriterChanges() {
 		Link link = link();
 		for (int number = 1; number <= 2000; number++) {
@@ -126,6 +128,8 @@ class SharedConnectionTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void brokenStreamBreaksNoOtherOne() throws Exception {
 		Link link = link();
 		Ends broken = converse(true);
@@ -137,6 +141,8 @@ class SharedConnectionTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void ninthStreamGetsAFurtherConnectionInsteadOfWaiting() {
 		for (int i = 0; i <= PortListener.MAX_STREAMS; i++) {
 			link();
@@ -206,6 +212,8 @@ class SharedConnectionTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void connectionThatWasResetIsReplacedAtOnce() throws IOException {
 		link();
 		this.proxy.reset();
@@ -215,6 +223,8 @@ class SharedConnectionTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void nodeWritesItsFramesWhileTheEventLoopIsBusy() {
 		Link link = link();
 		exchange(link, 1);
