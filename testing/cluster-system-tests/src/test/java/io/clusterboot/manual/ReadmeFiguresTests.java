@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,7 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Compares each figure of the README with its table. A figure is the text of a link to
- * the section that has the table.
+ * the section that has the table. A comment before it, or in the first cell of its row,
+ * names the cell.
  */
 class ReadmeFiguresTests {
 
@@ -25,6 +28,9 @@ class ReadmeFiguresTests {
 
 	/** The figure, its page and its section. */
 	private static final Pattern FIGURE = Pattern.compile("\\[(\\d[^]]*)]\\(([^)#]*)#?([^)]*)\\)");
+
+	/** The start of the row there, and of the column unless the README has the same. */
+	private static final Pattern SOURCE = Pattern.compile("<!-- row: (.+?)(?:; column: (.+?))? -->");
 
 	/** The first number of a cell, or the median of "minimum - median - maximum". */
 	private static final Pattern VALUE = Pattern.compile("^(?:[\\d,.]+ - )?(\\d+(?:[,.]\\d+)*)");
@@ -44,8 +50,14 @@ class ReadmeFiguresTests {
 		List<Cell> cells = cells(readme().lines().toList());
 		assertThat(cells).filteredOn((cell) -> FIGURE.matcher(cell.text()).find()).isNotEmpty().allSatisfy((cell) -> {
 			for (MatchResult figure : FIGURE.matcher(cell.text()).results().toList()) {
-				assertThat(figures(figure.group(2), figure.group(3), cell.column())).as("%s", figure.group())
-					.contains(figure.group(1));
+				MatchResult source = SOURCE.matcher(cell.row() + cell.text().substring(0, figure.start()))
+					.results()
+					.reduce((earlier, later) -> later)
+					.orElseThrow(() -> new AssertionError(figure.group() + " follows no <!-- row: ... -->"));
+				String column = Objects.requireNonNullElse(source.group(2), cell.column());
+				assertThat(figure(figure.group(2), figure.group(3), source.group(1), column))
+					.as("%s%s", source.group(), figure.group())
+					.hasValue(figure.group(1));
 			}
 		});
 	}
@@ -69,13 +81,11 @@ class ReadmeFiguresTests {
 			.toList();
 	}
 
-	/** Returns the figures of a section; only those of the column, if it has it. */
-	private static List<String> figures(String page, String anchor, String column) throws IOException {
-		List<Cell> all = cells(section(Files.readString(ROOT.resolve(page)), anchor)).stream()
-			.filter((cell) -> !cell.column().isEmpty())
-			.toList();
-		List<Cell> named = all.stream().filter((cell) -> cell.column().equals(column)).toList();
-		return (named.isEmpty() ? all : named).stream().flatMap(Cell::figure).toList();
+	private static Optional<String> figure(String page, String anchor, String row, String column) throws IOException {
+		return cells(section(Files.readString(ROOT.resolve(page)), anchor)).stream()
+			.filter((cell) -> cell.row().startsWith(row) && cell.column().startsWith(column))
+			.flatMap(Cell::figure)
+			.findFirst();
 	}
 
 	/** A line outside a table is one cell without a row and a column. */
