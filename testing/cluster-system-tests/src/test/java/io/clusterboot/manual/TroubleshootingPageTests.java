@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the notices on the page for operators exist.
+ * Tests that the id in a log line leads to the page for operators, and that the page has
+ * no other.
  */
 class TroubleshootingPageTests {
 
@@ -34,7 +35,7 @@ class TroubleshootingPageTests {
 		.compile("(?:\\snotice|membership\\.notice|Output\\.Notice)\\((?!Output.Severity.DEBUG)[^\";]*\"([a-z-]+)");
 
 	@Test
-	void eachIdOnThePageIsThatOfANotice() throws IOException {
+	void thePageHasTheIdsOfTheNotices() throws IOException {
 		Set<String> ids = new TreeSet<>();
 		for (String source : sources()) {
 			ENGINE_NOTICE.matcher(source).results().forEach((id) -> ids.add("membership." + id.group(1)));
@@ -45,7 +46,7 @@ class TroubleshootingPageTests {
 		assertThat(
 				Pattern.compile("\\[(" + ID + ")]").matcher(Files.readString(PAGE)).results().map((id) -> id.group(1)))
 			.isNotEmpty()
-			.isSubsetOf(ids);
+			.hasSameElementsAs(ids);
 	}
 
 	private static List<String> sources() throws IOException {
