@@ -40,6 +40,7 @@ class ShortWaitTests {
 	void onlyTaggedCodeMayHaveAShortWait() {
 		String wait = "await().atMost" + "(Duration.ofSeconds(5));";
 		assertThat(shortWaits(List.of("\t@Tag(\"slow\")", "\t\t" + wait, "\t}", "\t\t" + wait))).containsExactly(wait);
+		assertThat(shortWaits(List.of("@Tag(\"slow\")", "@Tag(\"patient\")", wait))).containsExactly(wait);
 	}
 
 	private static List<Path> tests() throws IOException {
@@ -62,7 +63,10 @@ class ShortWaitTests {
 		List<String> found = new ArrayList<>();
 		String endOfTagged = null;
 		for (String line : lines) {
-			if (endOfTagged != null) {
+			if (line.strip().equals("@Tag(\"patient\")")) {
+				endOfTagged = null;
+			}
+			else if (endOfTagged != null) {
 				endOfTagged = line.equals(endOfTagged) ? null : endOfTagged;
 			}
 			else if (TAG.matcher(line).matches()) {
