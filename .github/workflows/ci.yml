@@ -39,7 +39,7 @@ jobs:
         with:
           init-shell: none
       - run: .ci/run "$CHECKS"
-      - if: failure()
+      - if: failure() || cancelled()
         uses: actions/upload-artifact@v4
         with:
           name: logs
