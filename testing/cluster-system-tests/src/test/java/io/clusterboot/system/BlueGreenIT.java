@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
  * and recreates the application. No request fails, and no alarm is raised.
  */
 @Tag("network")
-@Tag("slow")
+@Tag("long")
 class BlueGreenIT {
 
 	/** Longer than it takes until shards move to a new member. */

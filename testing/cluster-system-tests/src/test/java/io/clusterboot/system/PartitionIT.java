@@ -141,6 +141,7 @@ class PartitionIT {
 	}
 
 	@Test
+	@Tag("long")
 	void aNodeThatRepeatedlyReceivesNothingDoesNotAffectOthers() {
 		int cycles = Integer.getInteger("flapper.cycles", 4);
 		assertThat(cycles).as("flapper.cycles").isPositive();

@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs {@link Replica Replicas} with the configurations of the guides for deploying and
  * no other property of the cluster, each on a host of its own.
  */
-@Tag("slow")
+@Tag("long")
 @Tag("network")
 class ProductionIT {
 
@@ -93,7 +93,6 @@ class ProductionIT {
 	}
 
 	@Test
-	@Tag("long")
 	void secretRotatesOnPostgres() throws Exception {
 		try (PostgresServer server = startPostgres()) {
 			rotateSecret(server.url());
@@ -101,7 +100,6 @@ class ProductionIT {
 	}
 
 	@Test
-	@Tag("long")
 	void secretRotatesOnMariaDb() throws Exception {
 		int port = ServerProcess.freePort();
 		String url = "jdbc:mariadb://%s:%d/shop?createDatabaseIfNotExist=true".formatted(this.network.machine(), port);
