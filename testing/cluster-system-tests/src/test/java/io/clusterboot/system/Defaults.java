@@ -33,6 +33,14 @@ final class Defaults {
 	static final Duration RECONNECTION = Duration.ofSeconds(4);
 
 	/**
+	 * From a suspicion until no link waits on the connection that a cut has silenced: a
+	 * heartbeat interval until a new link, 3 s until its silence retires the connection,
+	 * and 3 s for a further link that began just before. See
+	 * {@code docs/internals/wire.md}.
+	 */
+	static final Duration SILENT_CONNECTION = Duration.ofSeconds(7);
+
+	/**
 	 * Until a removed node that is reachable again is a member: 10 s until the next
 	 * search for other groups, a pause of up to 4 s, and 1 s for the join.
 	 */

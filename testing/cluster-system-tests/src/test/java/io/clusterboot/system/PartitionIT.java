@@ -97,16 +97,25 @@ class PartitionIT {
 			// On a busy machine, the halves notice the failure at different times.
 			fleet.nodes().forEach((node) -> node.with("--clusterboot.downing.stable-after=60s"));
 			fleet.startAndAgree();
-			List<ClusterProcess> some = fleet.nodes().subList(0, 2);
-			List<ClusterProcess> others = fleet.nodes().subList(2, 4);
-			network.loseBetween(1, hosts(some), hosts(others));
-			fleet.await(fleet.nodes(), TIMEOUT, "the other half is unreachable", (report) -> report.unreachable() == 2);
-			network.heal();
-			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-			Fleet.assertWithin("half/half cut of four, agreed again after the heal", whole,
+			// Probes and gossip take 1 s.
+			Fleet.assertWithin("brief half/half cut of four, agreed again after the heal",
+					cutInHalves(network, fleet, Duration.ZERO),
+					Defaults.SILENT_CONNECTION.plusSeconds(1).plus(Fleet.ALLOWANCE));
+			Fleet.assertWithin("longer half/half cut of four, agreed again after the heal",
+					cutInHalves(network, fleet, Defaults.SILENT_CONNECTION.plus(Fleet.ALLOWANCE)),
 					Defaults.RECONNECTION.plus(Fleet.ALLOWANCE));
 			assertNoMemberWasRemoved(fleet.nodes(), fleet.nodes());
 		}
+	}
+
+	/** Returns the time from the heal until all agree. */
+	private static Duration cutInHalves(Network network, Fleet fleet, Duration beyondDetection) {
+		network.loseBetween(1, hosts(fleet.nodes().subList(0, 2)), hosts(fleet.nodes().subList(2, 4)));
+		fleet.await(fleet.nodes(), TIMEOUT, "the other half is unreachable", (report) -> report.unreachable() == 2);
+		fleet.watch(fleet.nodes(), beyondDetection,
+				(node, report) -> assertThat(report.size()).as("members at %s", node).isEqualTo(4));
+		network.heal();
+		return fleet.awaitCluster(fleet.nodes(), TIMEOUT);
 	}
 
 	@Test
