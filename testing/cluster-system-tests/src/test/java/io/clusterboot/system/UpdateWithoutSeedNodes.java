@@ -43,7 +43,7 @@ final class UpdateWithoutSeedNodes {
 				Fleet fleet = new Fleet(nodes(network, server.url()));
 				Customers customers = new Customers(this.shop);
 				Alarms ignored = new Alarms(fleet.nodes())) {
-			fleet.startAndAgree();
+			startInTurn(fleet);
 			fleet.nodes().forEach(customers::add);
 			customers.start();
 			awaitWork();
@@ -81,6 +81,17 @@ final class UpdateWithoutSeedNodes {
 		nodes.forEach((node) -> node.with("--clusterboot.contact-points.jdbc=true",
 				"--clusterboot.security.secret=" + SECRET));
 		return nodes;
+	}
+
+	/**
+	 * Up to 0.1.0-M3, nodes that start together on busy processors form a cluster each.
+	 * Their merge rightly causes gaps and an alarm, which say nothing about an update.
+	 */
+	private static void startInTurn(Fleet fleet) {
+		for (int i = 0; i < fleet.nodes().size(); i++) {
+			fleet.node(i).start();
+			fleet.awaitCluster(fleet.nodes().subList(0, i + 1), TIMEOUT);
+		}
 	}
 
 	private void replaceAll(Fleet fleet, Customers customers, Build build) throws IOException {
