@@ -18,7 +18,10 @@ import io.clusterboot.internal.time.PeerWait;
  */
 final class KeyVoterChanges {
 
-	/** How long a take-over waits for the election that it has made possible. */
+	/**
+	 * How long a take-over waits for the election that it has made possible. It grows
+	 * like a lease, as the vote of a new process is held back.
+	 */
 	private static final PeerWait TAKE_OVER = PeerWait.ELECTION;
 
 	private final LocalMembership membership;
@@ -43,7 +46,7 @@ final class KeyVoterChanges {
 
 	/** An operator has stated that the missing voters have ended. */
 	void takeOver(long now) {
-		this.takeOverUntil = now + this.membership.timing().of(TAKE_OVER);
+		this.takeOverUntil = now + this.membership.timing().leasesAtStart().stretch(TAKE_OVER.baseMs());
 	}
 
 	/** A take-over is no longer needed, and must not count for a later split. */

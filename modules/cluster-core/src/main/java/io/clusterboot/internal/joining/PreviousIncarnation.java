@@ -7,6 +7,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.time.LeaseTimes;
+import io.clusterboot.internal.time.Timing;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +43,9 @@ public record PreviousIncarnation(List<NodeAddress> contacts, @Nullable NodeId v
 	 * @return the state
 	 */
 	public static PreviousIncarnation ofNewProcess(ClusterSettings settings, long startedAt) {
-		int factor = Math.max(settings.timeoutFactor(), settings.formerTimeoutFactor());
-		long until = startedAt + new LeaseTimes(factor).bound();
+		LeaseTimes leases = new Timing(settings).leasesAtStart();
+		int factor = leases.factor();
+		long until = startedAt + leases.bound();
 		return new PreviousIncarnation(List.of(), null, until, (factor > 1) ? Map.of(factor, until) : Map.of());
 	}
 

@@ -31,6 +31,11 @@ public final class Timing {
 		return this.leases;
 	}
 
+	/** Returns the times of the leases that an earlier process may have voted for. */
+	public LeaseTimes leasesAtStart() {
+		return new LeaseTimes(Math.max(this.settings.timeoutFactor(), this.settings.formerTimeoutFactor()));
+	}
+
 	public OutsiderTimes outsiders() {
 		return new OutsiderTimes(configured(PeerWait.CALL.baseMs()), configured(PeerWait.ELECTION.baseMs()),
 				this.leases.witness());
