@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class Bootstrap {
 
 	/** Timeout of a call before it is scaled, and the longest time of a round. */
-	public static final long CALL_TIMEOUT_MS = PeerWait.CALL.baseMs();
+	static final long CALL_TIMEOUT_MS = PeerWait.CALL.baseMs();
 
 	/** The timeout doubles up to this limit while nodes are slow. */
 	private static final long LONGEST_CALL_TIMEOUT_MS = 4 * CALL_TIMEOUT_MS;
@@ -202,11 +202,12 @@ public final class Bootstrap {
 	}
 
 	/**
-	 * Returns the timeout for the next query.
+	 * Returns the timeout for the next query. It is scaled only once a node has been
+	 * slow, as that must be known within the formation timeout.
 	 * @return the time in ms
 	 */
 	public long callTimeout() {
-		return this.timing.stretch(this.callTimeout);
+		return (this.callTimeout == CALL_TIMEOUT_MS) ? CALL_TIMEOUT_MS : scaled(this.callTimeout);
 	}
 
 	/**
@@ -214,7 +215,12 @@ public final class Bootstrap {
 	 * @return the time in ms
 	 */
 	public long joinTimeout() {
-		return this.timing.stretch(2 * this.joinCallTimeout);
+		return 2 * scaled(this.joinCallTimeout);
+	}
+
+	/** A join must end well within the lifetime of the tombstone that it may cause. */
+	private long scaled(long timeout) {
+		return Math.min(this.timing.stretch(timeout), this.timing.outsiders().answersMs() / 2);
 	}
 
 	private boolean isLooking() {
@@ -601,7 +607,7 @@ public final class Bootstrap {
 	private List<BootstrapAction> joinAt(NodeAddress contact, long now) {
 		this.phase = Phase.JOINING;
 		this.offer = null;
-		this.deadline = now + this.timing.stretch(CALL_TIMEOUTS_PER_JOIN * this.joinCallTimeout);
+		this.deadline = now + CALL_TIMEOUTS_PER_JOIN * scaled(this.joinCallTimeout);
 		return List.of(new BootstrapAction.JoinAt(contact));
 	}
 
