@@ -47,7 +47,7 @@ final class IndirectProbeResponder {
 			return;
 		}
 		boolean underWay = isPending(subject);
-		long timeout = this.membership.timing.of(TIMEOUT);
+		long timeout = this.membership.timing.onBehalf(TIMEOUT);
 		this.pending.add(new PendingProbe(from, request.inquiry(), subject, now + timeout));
 		Link link = this.links.openTo(subject);
 		if (link == null) {

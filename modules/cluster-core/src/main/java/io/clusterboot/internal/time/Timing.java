@@ -70,6 +70,13 @@ public final class Timing {
 		return this.settings.timeoutFactor() * millis;
 	}
 
+	/**
+	 * Returns how long this node waits on behalf of another one, which may be in time.
+	 */
+	public long onBehalf(PeerWait wait) {
+		return configured(wait.baseMs());
+	}
+
 	/** Returns how long this node waits if it is very late. */
 	public long longest(PeerWait wait) {
 		return Lateness.MAX_STRETCH * configured(wait.baseMs());

@@ -67,8 +67,10 @@ class TimingPropertyTests {
 	void aHelperAnswersBeforeItsObserverGivesUpAndKeepsItsLinkUntilThen(@ForAll("nodes") Node node) {
 		Timing timing = node.timing();
 
-		assertRising(timing.of(PeerWait.PROBE), timing.of(PeerWait.INDIRECT_PROBE), timing.of(PeerWait.INQUIRY),
-				timing.of(PeerWait.DIAL));
+		Timing observer = new Node(node.factor(), 0, node.detector()).timing();
+		assertRising(observer.of(PeerWait.PROBE), timing.onBehalf(PeerWait.INDIRECT_PROBE),
+				observer.of(PeerWait.INQUIRY), timing.of(PeerWait.CALL), timing.of(PeerWait.DIAL),
+				timing.of(PeerWait.NEWS));
 	}
 
 	@Property
