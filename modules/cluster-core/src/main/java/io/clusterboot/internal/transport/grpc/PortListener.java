@@ -78,6 +78,7 @@ record PortListener(EventLoopGroup loops, @Nullable SslContext tls, UnverifiedCo
 			.maxInboundMessageSize(this.maxMessageBytes)
 			.maxInboundMetadataSize(ChannelFactory.HEADER_BYTES)
 			.maxConcurrentCallsPerConnection(MAX_STREAMS)
+			// Before the handshake, UnverifiedConnections limits the rate of all frames.
 			.maxRstFramesPerWindow(MAX_SHARED_STREAMS, RESETS_WINDOW_SECONDS)
 			// gRPC forgives a ping only after a write of its own, not after a direct one.
 			.permitKeepAliveTime(0, TimeUnit.SECONDS)

@@ -272,12 +272,13 @@ final class UnverifiedConnections {
 
 		@Override
 		public void channelActive(ChannelHandlerContext context) {
-			checkLater(context);
+			checkLater(context, Long.MAX_VALUE);
 			context.fireChannelActive();
 		}
 
-		private void checkLater(ChannelHandlerContext context) {
-			long millis = timing().of(FIRST_STREAM_TIMEOUT);
+		/** A flood gets no more than the base time. */
+		private void checkLater(ChannelHandlerContext context, long left) {
+			long millis = Math.min(left, FIRST_STREAM_TIMEOUT.baseMs());
 			this.waitedMs += millis;
 			context.executor().schedule(() -> checkProgress(context), millis, TimeUnit.MILLISECONDS);
 		}
@@ -286,24 +287,24 @@ final class UnverifiedConnections {
 			if (this.verified || !context.channel().isOpen()) {
 				return;
 			}
-			long left = timing().of(HANDSHAKE_TIMEOUT)
-					- TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.lastStreamAt);
+			long timeout = isCrowded(this.host) ? HANDSHAKE_TIMEOUT.baseMs() : timing().of(HANDSHAKE_TIMEOUT);
+			long left = timeout - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.lastStreamAt);
 			if (!this.hasStream) {
 				awaitFirstStream(context);
 			}
 			else if (left <= 0) {
-				close(context, withLateness(
-						"it did not complete a handshake within " + timing().of(HANDSHAKE_TIMEOUT) + " ms"));
+				close(context, withLateness("it did not complete a handshake within " + timeout + " ms"));
 			}
 			else {
-				context.executor().schedule(() -> checkProgress(context), left, TimeUnit.MILLISECONDS);
+				checkLater(context, left);
 			}
 		}
 
 		private void awaitFirstStream(ChannelHandlerContext context) {
 			boolean slow = this.hasSent && (isSecure() || timing().lateness().isLate());
-			if (slow && this.waitedMs < timing().of(SLOW_START_TIMEOUT) && !isCrowded(this.host)) {
-				checkLater(context);
+			long left = timing().of(slow ? SLOW_START_TIMEOUT : FIRST_STREAM_TIMEOUT) - this.waitedMs;
+			if (left > 0 && !isCrowded(this.host)) {
+				checkLater(context, left);
 			}
 			else {
 				close(context, withLateness("it opened no stream within " + this.waitedMs + " ms"));
