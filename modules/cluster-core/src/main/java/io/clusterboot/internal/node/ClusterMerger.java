@@ -156,7 +156,8 @@ final class ClusterMerger {
 				.removeIf((meeting) -> meeting.at < now - FORGET_MS
 						|| this.membership.tables().members().at(meeting.cluster.contact()) != null);
 			this.unknownSince.entrySet()
-				.removeIf((entry) -> entry.getValue() < now - FORGET_MS || this.membership.isLive(entry.getKey()));
+				.removeIf((entry) -> entry.getValue() < now - FORGET_MS - this.membership.timing.of(JOIN_NEWS)
+						|| this.membership.isLive(entry.getKey()));
 		}
 		if (now >= this.queryAt) {
 			this.queryAt = now + queryPause();

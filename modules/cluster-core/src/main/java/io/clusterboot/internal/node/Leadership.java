@@ -229,8 +229,12 @@ final class Leadership {
 		if (majority || !this.election.isCandidate()) {
 			this.majorityAt = now;
 		}
+		else if (now - this.majorityAt >= this.membership.timing.of(MAJORITY_TIMEOUT)) {
+			// the wait stays over if lateness extends it afterwards
+			this.majorityAt = Validity.NEVER;
+		}
 		return !majority && (this.membership.self.equals(this.membership.tables().members().group().leader())
-				|| now - this.majorityAt >= this.membership.timing.of(MAJORITY_TIMEOUT));
+				|| this.majorityAt == Validity.NEVER);
 	}
 
 	private void observePrimary(boolean primary, long now) {
