@@ -47,6 +47,14 @@ class FactorNoticesTests {
 		assertThat(this.warnings).hasSize(expected).allMatch((warning) -> warning.contains("former-timeout-factor=4"));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "1, 0", "2, 1", "4, 1", "5, 0" })
+	void aFormerFactorThatIsNotHigherIsReported(int former, int expected) {
+		replace(1, 4, former);
+
+		assertThat(this.warnings).hasSize(expected).allMatch((warning) -> warning.contains("has no effect"));
+	}
+
 	@Test
 	void eachMemberWhoseFactorStaysWithoutEffectWarnsOnce() {
 		replace(3, 1, 1);

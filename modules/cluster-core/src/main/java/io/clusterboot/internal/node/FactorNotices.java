@@ -49,6 +49,12 @@ final class FactorNotices {
 							+ ". If you are lowering it, set clusterboot.former-timeout-factor=" + ofOthers
 							+ " on the seed nodes, or work of a member that is paused or cut off can start twice");
 		}
+		int former = this.settings.formerTimeoutFactor();
+		if (former > 1 && former <= this.settings.timeoutFactor()) {
+			this.membership.notice(Output.Severity.WARN, "former-timeout-factor",
+					"The property clusterboot.former-timeout-factor has no effect: " + former
+							+ " is not above clusterboot.timeout-factor. Remove it, as only lowering the factor needs it");
+		}
 	}
 
 	/** Needs no deadline, as a member with neighbours runs with each heartbeat. */
