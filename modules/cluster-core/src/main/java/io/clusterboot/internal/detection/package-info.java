@@ -7,7 +7,7 @@
  * and then accuses it in its observation row. Each node derives the same
  * {@link io.clusterboot.internal.detection.Verdict} from the rows of all observers.
  * {@link io.clusterboot.internal.detection.LocalHealth},
- * {@link io.clusterboot.internal.detection.Lateness} and
+ * {@link io.clusterboot.internal.time.Lateness} and
  * {@link io.clusterboot.internal.detection.PauseGuard} keep a node with problems of its
  * own from accusing others.
  */
