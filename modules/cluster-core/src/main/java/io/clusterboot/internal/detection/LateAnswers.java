@@ -4,9 +4,9 @@ import io.clusterboot.internal.time.Pacing;
 import io.clusterboot.internal.time.PeerWait;
 
 /**
- * What an observer learns from the late answers of a subject that sends it no heartbeats,
- * as {@link PhiAccrual} learns from late heartbeats. A subject that has stalled will
- * probably do so again. Times are monotonic ms.
+ * What an observer learns from the late answers of its subjects, for those that send it
+ * no heartbeats. A subject that has stalled will probably do so again, and so will others
+ * under the same load. Times are monotonic ms.
  */
 public final class LateAnswers {
 
@@ -14,7 +14,7 @@ public final class LateAnswers {
 
 	private long forgetAt;
 
-	/** The subject has answered after a delay. */
+	/** A subject has answered after a delay. */
 	public void onAnswer(long delay, long now) {
 		if (now >= this.forgetAt) {
 			this.longest = 0;

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import io.clusterboot.Capability;
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.detection.LateAnswers;
 import io.clusterboot.internal.node.SubjectState.Pace;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Output;
@@ -92,6 +93,8 @@ final class FailureDetector {
 
 	private final IndirectProbes indirectProbes;
 
+	private final LateAnswers lateAnswers = new LateAnswers();
+
 	/**
 	 * All subjects are probed at the same time, so that the node wakes up once and not
 	 * for each subject.
@@ -162,7 +165,8 @@ final class FailureDetector {
 			.removeIf((entry) -> !chosen.contains(entry.getKey())
 					&& (entry.getValue().evidence == null || !this.membership.isLive(entry.getKey())));
 		for (NodeId id : chosen) {
-			SubjectState subject = this.subjects.computeIfAbsent(id, (key) -> new SubjectState(this.settings, now));
+			SubjectState subject = this.subjects.computeIfAbsent(id,
+					(key) -> new SubjectState(this.settings, this.lateAnswers, now));
 			if (!subject.hasAnswered && !subject.orphaned && orphaned.test(id)) {
 				// It may have failed together with its observers.
 				verify(id, subject, now);
@@ -202,7 +206,7 @@ final class FailureDetector {
 		this.rowsChangedAt = now;
 		this.isDueKnown = false;
 		this.subjects.forEach((id, subject) -> {
-			subject.reported = subject.lateAnswers.any() && accusers(id) > 1;
+			subject.reported = this.lateAnswers.any() && accusers(id) > 1;
 			if (source == null || !source.peer.equals(id)) {
 				subject.onAsked(now);
 			}

@@ -29,7 +29,7 @@ final class SubjectState {
 
 	final PhiAccrual phi;
 
-	final LateAnswers lateAnswers = new LateAnswers();
+	private final LateAnswers lateAnswers;
 
 	private final long interval;
 
@@ -69,7 +69,7 @@ final class SubjectState {
 	boolean orphaned;
 
 	/**
-	 * Whether it has late answers that excuse nothing, as several observers accuse it.
+	 * Whether there are late answers that excuse nothing, as several observers accuse it.
 	 */
 	boolean reported;
 
@@ -96,7 +96,8 @@ final class SubjectState {
 
 	private long accusedAt = NEVER;
 
-	SubjectState(FailureDetectorSettings settings, long now) {
+	SubjectState(FailureDetectorSettings settings, LateAnswers lateAnswers, long now) {
+		this.lateAnswers = lateAnswers;
 		this.phi = new PhiAccrual(settings, now);
 		this.interval = settings.heartbeatInterval().toMillis();
 		this.nextProbeAt = now;
