@@ -32,7 +32,7 @@ enum Mention {
 	/** The same, and that lease is renewed, so that a starting node waits for it. */
 	IN_RUNNING_LEASE,
 
-	/** A source has ceased to name it, while its node was outside or just before. */
+	/** A source has named it, and none does now. */
 	DROPPED;
 
 	/** Whether it is a reason to look for a node at the address. */

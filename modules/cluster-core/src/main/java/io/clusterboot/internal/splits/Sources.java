@@ -3,7 +3,6 @@ package io.clusterboot.internal.splits;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,9 +25,6 @@ final class Sources {
 	/** The addresses that lead to a node that advertises another one. */
 	private final Map<NodeAddress, NodeAddress> aliases = DatabaseProof.bounded();
 
-	/** When the addresses were found missing that a source has recently dropped. */
-	private final Map<NodeAddress, Long> droppedAt = new HashMap<>();
-
 	private final Collection<NodeAddress> seeds;
 
 	private Collection<NodeAddress> listed = List.of();
@@ -48,11 +44,7 @@ final class Sources {
 		this.seeds = seeds;
 	}
 
-	void onListed(Collection<NodeAddress> addresses, long now) {
-		Set<NodeAddress> current = new HashSet<>(addresses);
-		this.listed.stream()
-			.filter((address) -> !current.contains(address))
-			.forEach((address) -> this.droppedAt.put(resolve(address), now));
+	void onListed(Collection<NodeAddress> addresses) {
 		this.listed = addresses;
 		if (this.listedAtStart == null && !addresses.isEmpty()) {
 			this.listedAtStart = Set.copyOf(addresses);
@@ -102,9 +94,6 @@ final class Sources {
 		add(all, Mention.LISTED,
 				this.listed.stream().filter((address) -> address.host().contains(":") == ipv6).map(this::resolve));
 		add(all, Mention.LISTED_AT_START, Stream.ofNullable(this.listedAtStart).flatMap(Set::stream));
-		// A platform may notice a crash before the members do.
-		this.droppedAt.values().removeIf((at) -> view.age(at) >= view.times().meetMs());
-		add(all, Mention.DROPPED, this.droppedAt.keySet().stream());
 		Stream<NodeAddress> voters = (state.clusterId() == null) ? this.seeds.stream()
 				: state.group().missingVoters().stream().map(Voter::address);
 		add(all, Mention.VOTER, voters.map(this::resolve));

@@ -182,7 +182,7 @@ public final class SplitWatch {
 		this.awaitsLookupUntil = complete ? Validity.NEVER
 				: Math.min(this.awaitsLookupUntil, this.clock.getAsLong() + this.times.meetMs());
 		this.lookedUpAt = complete ? this.clock.getAsLong() : this.lookedUpAt;
-		this.sources.onListed(listed, startedAt);
+		this.sources.onListed(listed);
 		this.machines = votesOnLoopback() ? severalMachines(listed) : List.of();
 		if (rows == null) {
 			this.sources.onRowsUnreadable();

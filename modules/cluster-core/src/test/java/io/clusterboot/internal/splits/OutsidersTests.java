@@ -235,8 +235,8 @@ class OutsidersTests {
 
 	@Test
 	void aListedPodThatHasNeverAnsweredDoesNotCount() {
-		this.sources.onListed(List.of(SELF.address()), this.now);
-		this.sources.onListed(List.of(SELF.address(), OTHER), this.now);
+		this.sources.onListed(List.of(SELF.address()));
+		this.sources.onListed(List.of(SELF.address(), OTHER));
 		for (Disconnect reason : List.of(Disconnect.REFUSED, Disconnect.SLOW, Disconnect.UNREACHABLE)) {
 			assertThat(this.outsiders.silentListed()).isEmpty();
 			fail(reason);
@@ -252,7 +252,7 @@ class OutsidersTests {
 
 	@Test
 	void aSilentAddressThatIsOlderThanThisNodeCountsForAnHourWithoutAnAlarm() {
-		this.sources.onListed(List.of(OTHER), this.now);
+		this.sources.onListed(List.of(OTHER));
 		fail(Disconnect.UNREACHABLE);
 		pass(ALONE, 10 * TIMES.doubtMs());
 		assertDoubt();
@@ -331,7 +331,7 @@ class OutsidersTests {
 	}
 
 	private void loseListedMember() {
-		this.sources.onListed(List.of(OTHER), this.now);
+		this.sources.onListed(List.of(OTHER));
 		pass(TOGETHER, 0);
 		pass(ALONE, 0);
 		fail(Disconnect.UNREACHABLE);
@@ -341,7 +341,7 @@ class OutsidersTests {
 
 	@Test
 	void aNodeThatStaysInAnotherClusterIsASplit() {
-		this.sources.onListed(List.of(OTHER), this.now);
+		this.sources.onListed(List.of(OTHER));
 		pass(ALONE, 0);
 		answerFrom(new ClusterId(2, 2));
 		pass(ALONE, TIMES.meetMs());
@@ -353,7 +353,7 @@ class OutsidersTests {
 
 	@Test
 	void aListedMemberThatRefusesIsASplitOnlyForTheSideWithoutALeader() {
-		this.sources.onListed(List.of(OTHER), this.now);
+		this.sources.onListed(List.of(OTHER));
 		pass(TOGETHER, 0);
 		ClusterState primary = ALONE.toBuilder().group(new Group(true, List.of(), null, Map.of())).build();
 		pass(primary, 0);
@@ -429,7 +429,7 @@ class OutsidersTests {
 
 	@Test
 	void withoutRowsAnAcceptedConnectionIsASignOfLifeUnlessTheLeaseShowsAFreeze() {
-		this.sources.onListed(List.of(OTHER), this.now);
+		this.sources.onListed(List.of(OTHER));
 		fail(Disconnect.SLOW);
 		assertThat(signs().running()).containsExactly(OTHER);
 		lease(1, -9000);
@@ -439,7 +439,7 @@ class OutsidersTests {
 	@Test
 	void otherAddressesOfMembersDoNotCount() {
 		NodeAddress alias = new NodeAddress("10.9.9.9", 7946);
-		this.sources.onListed(List.of(alias, new NodeAddress("fd00::2", 7946)), this.now);
+		this.sources.onListed(List.of(alias, new NodeAddress("fd00::2", 7946)));
 		this.outsiders.onAnswer(alias,
 				new Response.Clustered(new GroupSummary(new ClusterId(1, 1), true, true, 2, SELF), OTHER_ID, true), 0);
 		pass(TOGETHER, TIMES.startMs());

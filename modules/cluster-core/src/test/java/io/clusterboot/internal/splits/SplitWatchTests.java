@@ -122,10 +122,9 @@ class SplitWatchTests {
 	@ParameterizedTest(name = "{arguments}")
 	@CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
 			dropped at | lost at | counts until
-			# a platform may notice the crash after the members, or before them
 			25         | 20      | 25
-			15         | 20      | 20
-			# a source that lists only some nodes states nothing about a later loss
+			# a source also drops members that run, so it states nothing about a later loss
+			18         | 20      | 320
 			5          | 20      | 320
 			""")
 	void aCrashedMemberCountsUntilItsSourceDropsIt(int droppedAt, int lostAt, int countsUntil) {
