@@ -178,9 +178,10 @@ public final class SplitWatch {
 	 */
 	synchronized SignsOfLife onLookup(Collection<NodeAddress> listed, @Nullable List<Entry> rows, long startedAt,
 			boolean complete) {
-		// Slow is not broken: the shorter wait begins with the first failure.
+		// The failure of a late node may be its own.
+		long failsSince = isLate() ? this.clock.getAsLong() : this.startedAt;
 		this.awaitsLookupUntil = complete ? Validity.NEVER
-				: Math.min(this.awaitsLookupUntil, this.clock.getAsLong() + this.times.meetMs());
+				: Math.min(this.awaitsLookupUntil, failsSince + this.times.failingLookupMs());
 		this.lookedUpAt = complete ? this.clock.getAsLong() : this.lookedUpAt;
 		this.sources.onListed(listed);
 		this.machines = votesOnLoopback() ? severalMachines(listed) : List.of();

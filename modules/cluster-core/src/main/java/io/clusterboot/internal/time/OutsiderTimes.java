@@ -29,6 +29,11 @@ public record OutsiderTimes(long callMs, long meetMs, long holderMs) {
 		return DOUBT_MS;
 	}
 
+	/** How long a starting node waits for a source of contact points that fails. */
+	public long failingLookupMs() {
+		return PeerWait.LINK.baseMs();
+	}
+
 	/** How long a starting node waits for the answers of nodes that run. */
 	public long answersMs() {
 		return 2 * PeerWait.LINK.baseMs();

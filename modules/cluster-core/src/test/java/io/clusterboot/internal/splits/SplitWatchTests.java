@@ -105,7 +105,8 @@ class SplitWatchTests {
 			0                 | true     | 0
 			25                | true     | 25
 			0                 | false    | 10
-			25                | false    | 35
+			5                 | false    | 10
+			25                | false    | 25
 			99                | true     | 60
 			""")
 	void readinessWaitsLongerForASlowLookupThanForOneThatFails(int endsAt, boolean complete, int readyAt) {
