@@ -65,6 +65,20 @@ class BudgetedSeedsTests {
 		assertThat(failures(runs)).isEmpty();
 	}
 
+	@Test
+	@Tag("long")
+	void membersThatStallAreUnreachableNoMoreOftenThanIfEachNeighbourSentHeartbeats() {
+		Scenario scenario = Scenarios.find("starvation").orElseThrow();
+		List<Result> results = LongStream.rangeClosed(1, 20)
+			.parallel()
+			.mapToObj((seed) -> Simulation.run(scenario.schedule(seed, 20, 0), seed))
+			.toList();
+
+		assertThat(results).flatMap(Result::violations).isEmpty();
+		assertThat(results.stream().mapToLong(Result::falsePositives).sum()).as("0.1.0-M3 has 86")
+			.isLessThanOrEqualTo(86);
+	}
+
 	/** The longest runs come first, to keep all processors busy. */
 	private static Stream<List<Run>> randomFaults() {
 		return Stream.of(runs("crash-ten", 1, 1000, 0), runs("random", 20, 100, MINUTE / 2),
