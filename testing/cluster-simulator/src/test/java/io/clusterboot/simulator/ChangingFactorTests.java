@@ -1,14 +1,18 @@
 package io.clusterboot.simulator;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.simulator.cluster.Disturbance;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import io.clusterboot.simulator.cluster.SimulationListener;
 import io.clusterboot.simulator.ownership.OwnershipSimulation;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -82,6 +86,28 @@ class ChangingFactorTests {
 
 		assertThat(this.ownership.owner(JOB)).isSameAs(this.owner);
 		assertThat(this.ownership.interruptions(this.owner)).isZero();
+	}
+
+	@Test
+	void aTakeOverDuringTheWaitForTheFormerFactorAsksToBeRepeated() {
+		start(1, 3, 1);
+		List<String> notices = new ArrayList<>();
+		this.cluster.listen(new SimulationListener() {
+			@Override
+			public void onNotice(SimulatedNode node, Output.Notice notice) {
+				notices.add(notice.message());
+			}
+		});
+		this.cluster.nodes(0, 2).forEach(SimulatedNode::crash);
+		replace(this.cluster.node(2), 1, 10);
+		this.cluster.runFor(15_000);
+
+		this.cluster.node(2).takeOver();
+		this.cluster.runFor(100_000);
+
+		assertThat(notices).filteredOn((notice) -> notice.startsWith("The take-over has expired")).hasSize(1);
+		this.cluster.node(2).takeOver();
+		assertOneOwnerAgainWithin(10_000);
 	}
 
 	private void start(long seed, int seedNodes, int factor) {

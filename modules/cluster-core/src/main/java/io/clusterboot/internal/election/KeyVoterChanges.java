@@ -7,6 +7,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.KeyVoters;
 import io.clusterboot.internal.state.MemberRecord;
@@ -19,8 +20,8 @@ import io.clusterboot.internal.time.PeerWait;
 final class KeyVoterChanges {
 
 	/**
-	 * How long a take-over waits for the election that it has made possible. It grows
-	 * like a lease, as the vote of a new process is held back.
+	 * How long a take-over waits for the election that it has made possible. Lateness
+	 * does not extend it, as the operator's statement ages.
 	 */
 	private static final PeerWait TAKE_OVER = PeerWait.ELECTION;
 
@@ -46,7 +47,7 @@ final class KeyVoterChanges {
 
 	/** An operator has stated that the missing voters have ended. */
 	void takeOver(long now) {
-		this.takeOverUntil = now + this.membership.timing().leasesAtStart().stretch(TAKE_OVER.baseMs());
+		this.takeOverUntil = now + this.membership.timing().configured(TAKE_OVER.baseMs());
 	}
 
 	/** A take-over is no longer needed, and must not count for a later split. */
@@ -110,6 +111,15 @@ final class KeyVoterChanges {
 		}).map(NodeId::address).toList();
 	}
 
+	private void reportExpiredTakeOver() {
+		if (this.takeOverUntil != Validity.NEVER) {
+			this.takeOverUntil = Validity.NEVER;
+			this.membership.notice(Output.Severity.WARN, "take-over",
+					"The take-over has expired before the votes of the present seed nodes counted, "
+							+ "so singletons and locks still wait. Repeat the command. After a start, a vote can take 10 s times the present or former timeout factor");
+		}
+	}
+
 	/** Whether seed nodes are missing, and each of them has provably ended. */
 	private boolean haveMissingVotersEnded() {
 		KeyVoters known = this.election.own.keyVoters();
@@ -128,6 +138,7 @@ final class KeyVoterChanges {
 	 */
 	void shrinkIfEnded(long now) {
 		if (now >= this.takeOverUntil && !haveMissingVotersEnded()) {
+			reportExpiredTakeOver();
 			return;
 		}
 		GroupState group = this.membership.group();
