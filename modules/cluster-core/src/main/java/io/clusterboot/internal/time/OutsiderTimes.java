@@ -5,16 +5,13 @@ package io.clusterboot.internal.time;
  * as an alarm would end whenever its node is late. The limits of a start do not grow
  * either, as they must end within the time of doubt.
  *
- * @param callMs the timeout of a query
  * @param meetMs covers the detection of a failure, or a lookup, the merge that follows,
  * and the pause before a rejoin
- * @param holderMs how late a busy holder of the lease may be with its next renewal
  */
-public record OutsiderTimes(long callMs, long meetMs, long holderMs) {
+public record OutsiderTimes(long meetMs) {
 
 	/** The times of a node without a timeout factor. */
-	public static final OutsiderTimes DEFAULT = new OutsiderTimes(PeerWait.CALL.baseMs(), PeerWait.ELECTION.baseMs(),
-			LeaseTimes.WITNESS_MS);
+	public static final OutsiderTimes DEFAULT = new OutsiderTimes(PeerWait.ELECTION.baseMs());
 
 	/** The time between two renewals of a row, which all versions share. */
 	public static final long ROW_RENEWAL_MS = 10_000;
@@ -27,6 +24,16 @@ public record OutsiderTimes(long callMs, long meetMs, long holderMs) {
 	 */
 	public long doubtMs() {
 		return DOUBT_MS;
+	}
+
+	/** The timeout of the first query of a starting node. */
+	public long callMs() {
+		return PeerWait.CALL.baseMs();
+	}
+
+	/** How long a starting node waits for the next renewal of a busy lease holder. */
+	public long holderMs() {
+		return LeaseTimes.WITNESS_MS;
 	}
 
 	/** How long a starting node waits for a source of contact points that fails. */

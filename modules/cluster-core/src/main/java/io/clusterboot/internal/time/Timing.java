@@ -37,8 +37,7 @@ public final class Timing {
 	}
 
 	public OutsiderTimes outsiders() {
-		return new OutsiderTimes(configured(PeerWait.CALL.baseMs()), configured(PeerWait.ELECTION.baseMs()),
-				this.leases.witness());
+		return new OutsiderTimes(configured(PeerWait.ELECTION.baseMs()));
 	}
 
 	public Lateness lateness() {

@@ -118,7 +118,7 @@ class TimingPropertyTests {
 		OutsiderTimes times = node.timing().outsiders();
 
 		assertRising(times.callMs(), node.suspicion(), times.meetMs(), times.startMs(), times.doubtMs());
-		assertRising(times.callMs(), times.answersMs(), times.formationMs(), times.startMs());
+		assertRising(times.callMs(), times.holderMs(), times.answersMs(), times.formationMs(), times.startMs());
 	}
 
 	@Property
