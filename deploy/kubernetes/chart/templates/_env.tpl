@@ -1,7 +1,7 @@
 {{/* The variables of a container: those of the chart, then those of "env". The last one of a name wins. */}}
 {{- define "cluster-boot.env" -}}
 {{- $added := .Values.env | default list }}
-{{- if .lighthouse }}{{ $added = include "cluster-boot.sharedEnv" . | fromYamlArray }}{{ end }}
+{{- if .lighthouse }}{{ $added = list }}{{ end }}
 {{- $all := concat (include "cluster-boot.ownEnv" . | fromYamlArray) (deepCopy $added) }}
 {{- if include "cluster-boot.keepsDuplicates" . }}{{ toYaml $all }}{{ else }}{{ include "cluster-boot.withoutDuplicates" $all }}{{ end }}
 {{- end }}

@@ -135,33 +135,33 @@ class ChartTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			timeoutFactor=null                                                                    | 1  | 3
-			timeoutFactor=10                                                                      | 10 | 12
-			env[0].name=CLUSTERBOOT_TIMEOUTFACTOR,env[0].value=4                                  | 4  | 6
-			env[0].name=CLUSTERBOOT_TIMEOUT_FACTOR,env[0].value=4                                 | 4  | 6
-			env[0].name=clusterboot.timeout-factor,env[0].value=4                                 | 4  | 6
-			env[0].name=F,env[0].value=4,env[1].name=CLUSTERBOOT_TIMEOUTFACTOR,env[1].value=$(F)  | 4  | 3
+			timeoutFactor=null                                                                   | 1  | 3  | 1
+			timeoutFactor=10                                                                     | 10 | 12 | 10
+			env[0].name=CLUSTERBOOT_TIMEOUTFACTOR,env[0].value=4                                 | 4  | 6  | 1
+			env[0].name=CLUSTERBOOT_TIMEOUT_FACTOR,env[0].value=4                                | 4  | 6  | 1
+			env[0].name=clusterboot.timeout-factor,env[0].value=4                                | 4  | 6  | 1
+			env[0].name=F,env[0].value=4,env[1].name=CLUSTERBOOT_TIMEOUTFACTOR,env[1].value=$(F) | 4  | 3  | 1
 			""")
-	void timeoutFactorReachesAllPodsAndTheirProbes(String values, int factor, int failedProbes) throws IOException {
+	void onlyTheValueTimeoutFactorReachesTheLighthouses(String values, int factor, int failedProbes, int ofLighthouses)
+			throws IOException {
 		List<JsonNode> resources = Chart.PRESENT.render("--set=topology=lighthouses," + values);
-		for (JsonNode workload : List.of(only(resources, "Deployment"), only(resources, "StatefulSet"))) {
-			assertThat(cluster(workload).timeoutFactor()).isEqualTo(factor);
-			assertThat(workload.findValue("livenessProbe").path("failureThreshold").asInt(3)).isEqualTo(failedProbes);
-			assertThat(environment(workload)).doesNotContainKey("CLUSTERBOOT_FORMERTIMEOUTFACTOR");
-		}
+		assertFactor(only(resources, "Deployment"), factor, failedProbes);
+		assertFactor(only(resources, "StatefulSet"), ofLighthouses, 2 + ofLighthouses);
 	}
 
-	@ParameterizedTest
-	@CsvSource(delimiter = '|',
-			textBlock = """
-					formerTimeoutFactor=4 | 4
-					env[1].name=CLUSTERBOOT_FORMERTIMEOUTFACTOR,env[1].valueFrom.secretKeyRef.name=a,env[1].valueFrom.secretKeyRef.key=b | a/b
-					""")
-	void lighthousesGetTheFormerFactorButNoOtherVariable(String values, String former) {
-		List<JsonNode> resources = Chart.PRESENT.render("--set=topology=lighthouses,env[0].name=PASSWORD," + values);
-		assertThat(environment(only(resources, "Deployment"))).containsEntry("CLUSTERBOOT_FORMERTIMEOUTFACTOR", former)
+	private static void assertFactor(JsonNode workload, int factor, int failedProbes) throws IOException {
+		assertThat(cluster(workload).timeoutFactor()).isEqualTo(factor);
+		assertThat(workload.findValue("livenessProbe").path("failureThreshold").asInt(3)).isEqualTo(failedProbes);
+		assertThat(environment(workload)).doesNotContainKey("CLUSTERBOOT_FORMERTIMEOUTFACTOR");
+	}
+
+	@Test
+	void lighthousesGetTheFormerFactorButNoOtherVariable() {
+		List<JsonNode> resources = Chart.PRESENT
+			.render("--set=topology=lighthouses,env[0].name=PASSWORD,formerTimeoutFactor=4");
+		assertThat(environment(only(resources, "Deployment"))).containsEntry("CLUSTERBOOT_FORMERTIMEOUTFACTOR", "4")
 			.containsKey("PASSWORD");
-		assertThat(environment(only(resources, "StatefulSet"))).containsEntry("CLUSTERBOOT_FORMERTIMEOUTFACTOR", former)
+		assertThat(environment(only(resources, "StatefulSet"))).containsEntry("CLUSTERBOOT_FORMERTIMEOUTFACTOR", "4")
 			.doesNotContainKey("PASSWORD");
 	}
 
