@@ -27,6 +27,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,6 +44,16 @@ class ClusterSettingsConfigurationTests {
 	void usesTheDefaultsOfClusterSettings() {
 		this.contextRunner.run((context) -> assertThat(context.getBean(ClusterSettings.class))
 			.isEqualTo(ClusterSettings.builder().build()));
+	}
+
+	@Test
+	void readsTheFormerTimeoutFactorFromTheVariableOfTheChart() {
+		this.contextRunner
+			.withInitializer((context) -> context.getEnvironment()
+				.getPropertySources()
+				.addFirst(new SystemEnvironmentPropertySource("pod-systemEnvironment",
+						Map.of("CLUSTERBOOT_FORMERTIMEOUTFACTOR", "4"))))
+			.run((context) -> assertThat(context.getBean(ClusterSettings.class).formerTimeoutFactor()).isEqualTo(4));
 	}
 
 	@Test

@@ -1,9 +1,11 @@
 package io.clusterboot.lighthouse;
 
 import java.time.Duration;
+import java.util.Map;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
+import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -13,6 +15,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,6 +40,20 @@ class LighthouseApplicationTests {
 			assertThat(output).contains("Lighthouse 127.0.0.1:").contains("web server off");
 		}
 		assertThat(output).contains("This node left the cluster");
+	}
+
+	@Test
+	void readsTheTimeoutFactorsFromTheVariablesOfTheChart() {
+		StandardEnvironment environment = new StandardEnvironment();
+		environment.getPropertySources()
+			.addFirst(new SystemEnvironmentPropertySource("pod-systemEnvironment",
+					Map.of("CLUSTERBOOT_TIMEOUTFACTOR", "2", "CLUSTERBOOT_FORMERTIMEOUTFACTOR", "4")));
+		SpringApplication application = new SpringApplication(LighthouseApplication.class);
+		application.setEnvironment(environment);
+		try (ConfigurableApplicationContext context = application.run("--clusterboot.port=0")) {
+			assertThat(context.getBean(ClusterSettings.class).timeoutFactor()).isEqualTo(2);
+			assertThat(context.getBean(ClusterSettings.class).formerTimeoutFactor()).isEqualTo(4);
+		}
 	}
 
 	@Test
