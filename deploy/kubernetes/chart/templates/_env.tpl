@@ -2,18 +2,25 @@
 {{- define "cluster-boot.env" -}}
 {{- $added := .Values.env | default list }}
 {{- if .lighthouse }}{{ $added = list }}{{ end }}
-{{- $all := concat (include "cluster-boot.ownEnv" . | fromYamlArray) (deepCopy $added) }}
-{{- if include "cluster-boot.keepsDuplicates" . }}{{ toYaml $all }}{{ else }}{{ include "cluster-boot.withoutDuplicates" $all }}{{ end }}
+{{- $all := concat (include "cluster-boot.ownEnv" . | fromYamlArray) $added }}
+{{- $unique := include "cluster-boot.withoutDuplicates" (deepCopy $all) }}
+{{- if eq $unique (toYaml $all) }}{{ $unique }}
+{{- else if include "cluster-boot.keepsDuplicates" . }}{{ toYaml $all }}
+{{- else }}{{ $unique }}
+{{- end }}
 {{- end }}
 
 {{/*
 Not empty if the workload may be installed with duplicates. A client-side patch that removes one of two variables with
-the same name deletes both. Tools that only render the chart cannot look the workload up, so Helm 3 always keeps them.
+the same name deletes both. Tools that only render the chart cannot look the workload up, so they keep them, as Helm 3 does.
+Only they get nothing for a list, where a server answers even without items.
 */}}
 {{- define "cluster-boot.keepsDuplicates" -}}
 {{- if hasPrefix "v3." .Capabilities.HelmVersion.Version }}true
-{{- else if and .Release.IsUpgrade .Values.env }}
-  {{- $installed := lookup "apps/v1" (ternary "StatefulSet" "Deployment" .stateful) .Release.Namespace .name }}
+{{- else }}
+  {{- $kind := ternary "StatefulSet" "Deployment" .stateful }}
+  {{- $installed := lookup "apps/v1" $kind .Release.Namespace .name }}
+  {{- if not (or $installed (lookup "apps/v1" $kind .Release.Namespace "")) }}true{{ end }}
   {{- range dig "spec" "template" "spec" "containers" list $installed }}
     {{- $names := list }}
     {{- range .env }}{{ $names = append $names .name }}{{ end }}

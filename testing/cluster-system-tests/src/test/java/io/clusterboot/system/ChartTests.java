@@ -20,6 +20,8 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.util.FileSystemUtils;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -115,7 +117,7 @@ class ChartTests {
 	void exampleOfThePageExtendsAVariableOfTheChart(@TempDir Path directory) throws IOException {
 		Path values = Files.writeString(directory.resolve("values.yaml"),
 				Platform.block(PAGE, "Environment variables", "yaml"));
-		assertThat(environment(only(Chart.PRESENT.render("--values=" + values), "Deployment")))
+		assertThat(environment(only(onEmptyServer(directory).render("--values=" + values), "Deployment")))
 			.containsEntry("MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE", "health,cluster,prometheus,info");
 	}
 
@@ -127,10 +129,21 @@ class ChartTests {
 			{ name: POD_NAME, value: a }, { name: CLUSTERBOOT_HOST, value: $(POD_NAME) }   | a
 			{ name: NS, value: prod }, { name: CLUSTERBOOT_HOST, value: $(POD_NAME).$(NS) } | metadata.name.prod
 			""")
-	void variablesReplaceEarlierOnesAndKeepTheirReferences(String variables, String host) {
-		List<JsonNode> resources = Chart.PRESENT.render("--set=topology=statefulset",
+	void variablesReplaceEarlierOnesAndKeepTheirReferences(String variables, String host, @TempDir Path directory)
+			throws IOException {
+		List<JsonNode> resources = onEmptyServer(directory).render("--set=topology=statefulset",
 				"--set-json=env=" + yaml("[" + variables + "]"));
 		assertThat(environment(only(resources, "StatefulSet"))).containsEntry("CLUSTERBOOT_HOST", host);
+	}
+
+	@Test
+	void withoutAServerAReplacedVariableStaysBecauseAPatchWouldDeleteBoth() {
+		JsonNode workload = only(Chart.PRESENT.render("--set=env[0].name=CLUSTERBOOT_NAME,env[0].value=mine"),
+				"Deployment");
+		assertThat(workload.findValue("env"))
+			.filteredOn((variable) -> variable.path("name").asString().equals("CLUSTERBOOT_NAME"))
+			.extracting((variable) -> variable.path("value").asString())
+			.containsExactly("shop", "mine");
 	}
 
 	@ParameterizedTest
@@ -229,6 +242,15 @@ class ChartTests {
 	void valuesThatWouldNotTakeEffectAreRefused(String values, String reason) {
 		assertThatIllegalStateException().isThrownBy(() -> Chart.PRESENT.render("--set=" + values))
 			.withMessageMatching("(?s).*Error: .*" + reason + ".*");
+	}
+
+	/** Returns a copy of the chart whose lookups get an answer without a workload. */
+	private static Chart onEmptyServer(Path directory) throws IOException {
+		Path copy = directory.resolve("chart");
+		FileSystemUtils.copyRecursively(Chart.PRESENT.directory(), copy);
+		Path template = copy.resolve("templates/_env.tpl");
+		Files.writeString(template, Files.readString(template).replaceAll("\\(lookup [^)]*", "(dict `items` list"));
+		return new Chart(copy);
 	}
 
 	private static ClusterProperties cluster(JsonNode workload) throws IOException {
