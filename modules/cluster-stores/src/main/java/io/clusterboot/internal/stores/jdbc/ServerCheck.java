@@ -2,6 +2,8 @@ package io.clusterboot.internal.stores.jdbc;
 
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 import io.clusterboot.internal.logging.Notices;
@@ -23,7 +25,13 @@ final class ServerCheck {
 	private static final String VARIABLES = "SHOW VARIABLES WHERE Variable_name IN ('%s', '%s', '%s')"
 		.formatted(ONLY_IN_MARIADB, ONLY_IN_TIDB, WAIT_POINT);
 
+	/** About a minute of renewals, as each refusal may add a line to a server's log. */
+	private static final int MAX_WRITES_PER_QUERY = 64;
+
 	private final Notices notices;
+
+	/** How many writes in a row have relied on the announced version. */
+	private final AtomicLong guesses = new AtomicLong();
 
 	private volatile @Nullable Answer last;
 
@@ -32,25 +40,36 @@ final class ServerCheck {
 	}
 
 	/**
-	 * Returns how the server confirms a write. Asks again only if another version is
-	 * announced, so that a renewal takes one round trip.
+	 * Returns how the server confirms a write. After an answer, it asks again only if
+	 * another version is announced, so that a renewal takes one round trip.
 	 */
 	Confirmation identify(Session session) throws SQLException {
 		String announced = String.valueOf(session.connection().getMetaData().getDatabaseProductVersion());
 		Answer answer = this.last;
-		if (answer == null || !answer.announced().equals(announced)) {
-			answer = new Answer(announced, switch (session.dialect()) {
-				case POSTGRESQL -> identifyPostgres(session);
-				case MYSQL -> identifyMySql(session, announced);
-				case H2 -> Confirmation.H2;
-			});
-			this.last = answer;
+		if (answer != null && answer.announced().equals(announced)) {
+			return answer.confirmation();
 		}
-		return answer.confirmation();
+		Optional<Map<String, String>> values = switch (session.dialect()) {
+			case POSTGRESQL -> ask(session, "SELECT 'version', version()");
+			case MYSQL -> ask(session, VARIABLES);
+			case H2 -> Optional.of(Map.of());
+		};
+		Confirmation confirmation = switch (session.dialect()) {
+			case POSTGRESQL -> identifyPostgres(values.orElse(Map.of()).getOrDefault("version", ""));
+			case MYSQL -> identifyMySql(values.orElse(Map.of()), announced);
+			case H2 -> Confirmation.H2;
+		};
+		if (values.isPresent()) {
+			this.last = new Answer(announced, confirmation);
+			this.guesses.set(0);
+		}
+		else {
+			this.guesses.incrementAndGet();
+		}
+		return confirmation;
 	}
 
-	private Confirmation identifyPostgres(Session session) throws SQLException {
-		String version = ask(session, "SELECT 'version', version()").getOrDefault("version", "");
+	private Confirmation identifyPostgres(String version) {
 		if (version.contains("CockroachDB")) {
 			warnUnsupported("CockroachDB");
 		}
@@ -60,8 +79,7 @@ final class ServerCheck {
 		return Confirmation.POSTGRESQL;
 	}
 
-	private Confirmation identifyMySql(Session session, String announced) throws SQLException {
-		Map<String, String> variables = ask(session, VARIABLES);
+	private Confirmation identifyMySql(Map<String, String> variables, String announced) {
 		if (variables.containsKey(ONLY_IN_TIDB) || announced.contains("TiDB")) {
 			warnUnsupported("TiDB");
 		}
@@ -86,23 +104,31 @@ final class ServerCheck {
 					+ "Give it PostgreSQL, MariaDB or MySQL with @WitnessDataSource, or let seed nodes or Kubernetes vote");
 	}
 
-	/** Returns names with their values; none if a firewall refuses the query. */
-	private Map<String, String> ask(Session session, String query) throws SQLException {
+	/**
+	 * Returns names with their values, unless the query is refused. A proxy uses the same
+	 * states for a lasting refusal and a passing failure, so the query is repeated, with
+	 * pauses that double.
+	 */
+	private Optional<Map<String, String>> ask(Session session, String query) throws SQLException {
+		long guesses = this.guesses.get();
+		if (Long.bitCount(guesses) > 1 && guesses % MAX_WRITES_PER_QUERY != 0) {
+			return Optional.empty();
+		}
 		try {
-			return session
+			return Optional.of(session
 				.query(query, Map.of(), (row, number) -> Map.entry(row.getString(1), String.valueOf(row.getString(2))))
 				.stream()
-				.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, second) -> first));
+				.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, second) -> first)));
 		}
 		catch (SQLException ex) {
-			if (!SqlFailure.REFUSED.matches(ex)) {
+			if (SqlFailure.AWAY.matches(ex) || SqlFailure.LATE.matches(ex)) {
 				throw ex;
 			}
 			this.notices.warnOnce("membership.witness-unidentified", "",
 					"The witness cannot identify its database: " + ex.getMessage()
 							+ ". If a proxy announces another product, two members can lead after a failover. "
 							+ "Allow the query " + query);
-			return Map.of();
+			return Optional.empty();
 		}
 	}
 

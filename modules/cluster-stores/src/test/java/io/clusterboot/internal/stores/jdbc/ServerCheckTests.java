@@ -20,6 +20,7 @@ import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
 
 /**
  * Tests for {@link ServerCheck} without a database.
@@ -70,12 +71,31 @@ class ServerCheckTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "8.4.3, MYSQL", "11.4.4-MariaDB, MARIADB" })
-	void warnsAndTrustsTheAnnouncedVersionIfTheQueryIsRefused(String announced, Confirmation expected)
+	@CsvSource({ "8.4.3, MYSQL, 42000", "8.4.3, MYSQL, HY000", "8.4.3, MYSQL,", "11.4.4-MariaDB, MARIADB, 45000" })
+	void warnsAndTrustsTheAnnouncedVersionIfTheQueryIsRefused(String announced, Confirmation expected, String state)
 			throws SQLException {
-		given(this.query.executeQuery()).willThrow(new SQLException("not allowed", "42000"));
+		given(this.query.executeQuery()).willThrow(new SQLException("not allowed", state));
 		assertThat(this.check.identify(session("MySQL", announced))).isEqualTo(expected);
 		assertThat(warnings()).isEqualTo("unidentified");
+	}
+
+	@Test
+	void correctsItsGuessAfterAPassingFailure() throws SQLException {
+		given(this.query.executeQuery()).willThrow(new SQLException("no backend", "HY000"))
+			.willReturn(row("gtid_domain_id", "0"));
+		Session session = session("MySQL", "8.0.11");
+		assertThat(this.check.identify(session)).isEqualTo(Confirmation.MYSQL);
+		assertThat(this.check.identify(session)).isEqualTo(Confirmation.MARIADB);
+	}
+
+	@Test
+	void repeatsARefusedQueryRarely() throws SQLException {
+		given(this.query.executeQuery()).willThrow(new SQLException("not allowed", "42000"));
+		Session session = session("MySQL", "8.0.11");
+		for (int write = 0; write < 200; write++) {
+			this.check.identify(session);
+		}
+		then(this.query).should(times(10)).executeQuery();
 	}
 
 	private String warnings() {
