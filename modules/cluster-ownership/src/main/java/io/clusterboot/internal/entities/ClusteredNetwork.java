@@ -74,7 +74,7 @@ final class ClusteredNetwork implements EntityNetwork {
 		this.cluster = cluster;
 		this.messenger = messenger;
 		this.ownership = ownership;
-		this.absence = new LeaderAbsence(cluster.timeoutFactor());
+		this.absence = new LeaderAbsence(cluster.timing().leasesAtStart().factor());
 		// it ends with the node
 		NodeServices.observe(cluster, (event) -> this.absence.onState(event.state(), Timer.now()));
 	}

@@ -61,7 +61,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	}
 
 	DefaultClusterLocks(LockSource runtime, Timer timer) {
-		this.start = new NodeStart(runtime::isJoining, runtime.timing().leases(), System::nanoTime);
+		this.start = new NodeStart(runtime::isJoining, runtime.timing().leasesAtStart(), System::nanoTime);
 		this.attempts = new LockAttempts(runtime, this.start);
 		this.async = new AsyncLocks(this.attempts, timer);
 		this.notices = runtime.notices();

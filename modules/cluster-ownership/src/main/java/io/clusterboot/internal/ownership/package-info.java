@@ -3,9 +3,9 @@
  * grants keys under leases, and an owner stops before its lease can end at the leader.
  * <p>
  * The rules are two state machines, and {@code Message} lists what they tell each other.
- * Each process has a {@code Session}, which claims keys and knows whether its
- * {@code LeaseTimes} is valid. The leader has a {@code Coordinator}, which grants a key
- * of which it knows no owner only when its {@code Succession} allows it.
+ * Each process has a {@code Session}, which claims keys and knows whether its lease is
+ * valid. The leader has a {@code Coordinator}, which grants a key of which it knows no
+ * owner only when its {@code Succession} allows it.
  * <p>
  * {@code OwnershipRuntime} and {@code CoordinatorRuntime} connect them with messages and
  * with the thread of the leases. Each claim has a {@code ClaimListener}: a

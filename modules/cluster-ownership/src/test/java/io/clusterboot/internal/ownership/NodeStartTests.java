@@ -3,7 +3,10 @@ package io.clusterboot.internal.ownership;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.time.LeaseTimes;
+import io.clusterboot.standalone.ClusterNode;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +31,16 @@ class NodeStartTests {
 		assertThat(this.start.firstLeaderWait()).isEqualTo(FIRST_LEADER_NANOS);
 		this.joining = true;
 		assertThat(this.start.needsCurrentThread()).isFalse();
+	}
+
+	@Test
+	void locksWaitForSeedNodesThatRespectTheFormerFactor() {
+		try (ClusterNode node = ClusterNode
+			.start(Patience.settings().address(new NodeAddress("127.0.0.1", 0)).formerTimeoutFactor(4).build())) {
+			NodeStart start = ((DefaultClusterLocks) node.locks()).start();
+			start.onApplicationStarting();
+			assertThat(Duration.ofNanos(start.firstLeaderWait())).hasSeconds(60);
+		}
 	}
 
 	@Test
