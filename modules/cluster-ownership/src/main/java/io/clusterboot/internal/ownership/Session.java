@@ -90,6 +90,9 @@ public final class Session {
 	/** When interrupted work counts as abandoned. */
 	private long abandonAt = Validity.NEVER;
 
+	/** How long interrupted work may take, by the factor of the last renewal. */
+	private long stopTimeout = LeaseTimes.STOP_TIMEOUT_MS;
+
 	private long reportAt = Long.MAX_VALUE;
 
 	private long reportedAt = Validity.NEVER;
@@ -331,6 +334,7 @@ public final class Session {
 			this.validUntil = Math.max(this.validUntil, validUntil);
 			this.interruptAt = Math.max(this.interruptAt, validUntil + granted.interruptionDelay());
 			this.abandonAt = Math.max(this.abandonAt, validUntil + granted.gracePeriod());
+			this.stopTimeout = granted.stretch(LeaseTimes.STOP_TIMEOUT_MS);
 		}
 		if (now >= validUntil) {
 			if (answer.position() != null) {
@@ -465,7 +469,7 @@ public final class Session {
 		if (now >= this.interruptAt && !this.claims.working().isEmpty()) {
 			// until the key may have passed on, late work keeps its time to end
 			if (now < this.abandonAt) {
-				this.abandonAt = Math.max(this.abandonAt, now + LeaseTimes.STOP_TIMEOUT_MS);
+				this.abandonAt = Math.max(this.abandonAt, now + this.stopTimeout);
 			}
 			for (LocalClaim claim : List.copyOf(this.claims.working())) {
 				this.claims.lose(claim);

@@ -5,6 +5,8 @@ import java.util.List;
 
 import io.clusterboot.internal.time.LeaseTimes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,21 +53,22 @@ class LateLeaderTests {
 		assertThat(owner.hasLost(job)).isTrue();
 	}
 
-	@Test
-	void workThatIsInterruptedLateStillHasItsTimeToEnd() {
-		Processes processes = new Processes(3);
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 4 })
+	void workThatIsInterruptedLateStillHasItsTimeToEnd(int factor) {
+		Processes processes = new Processes(3, false, Capacity.DEFAULT, factor);
 		Processes.Process owner = processes.get(2);
 		long job = owner.claim(ClaimKind.SINGLETON, "job");
 		long next = processes.get(3).claim(ClaimKind.SINGLETON, "job");
 		processes.deaf.add(2);
-		processes.pass(LeaseTimes.VALIDITY_MS + LeaseTimes.INTERRUPTION_DELAY_MS - 100);
+		processes.pass(factor * (LeaseTimes.VALIDITY_MS + LeaseTimes.INTERRUPTION_DELAY_MS) - 100);
 
-		processes.now += 1100;
-		processes.pass(LeaseTimes.STOP_TIMEOUT_MS - 100);
+		processes.now += factor * 1100L;
+		processes.pass(factor * LeaseTimes.STOP_TIMEOUT_MS - 100);
 
 		assertThat(owner.hasLost(job)).isTrue();
 		assertThat(processes.get(3).token(next)).isZero();
-		processes.pass(LeaseTimes.VALIDITY_MS);
+		processes.pass(factor * LeaseTimes.VALIDITY_MS);
 		assertThat(processes.get(3).token(next)).isPositive();
 	}
 
