@@ -22,6 +22,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.time.PeerWait;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
@@ -41,8 +42,6 @@ public final class HistorySharing implements AutoCloseable {
 	private static final String HANDLER = "clusterboot.history";
 
 	private static final String PASS_ON = "pass-on";
-
-	private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
 	private static final int MAX_ATTEMPTS = 5;
 
@@ -89,7 +88,8 @@ public final class HistorySharing implements AutoCloseable {
 	private void request(Iterator<Member> members, List<HistoryEntry> own) {
 		if (members.hasNext()) {
 			NodeId member = members.next().id();
-			Future<?> unused = this.messenger.ask(member, HANDLER, "", Map.of(), String.class, TIMEOUT)
+			Duration timeout = Duration.ofMillis(this.cluster.timing().of(PeerWait.AGREEMENT));
+			Future<?> unused = this.messenger.ask(member, HANDLER, "", Map.of(), String.class, timeout)
 				.whenComplete((done, failure) -> {
 					if (failure != null) {
 						Loggers.MEMBERSHIP.debug("A member did not send its history", failure);

@@ -110,6 +110,8 @@ final class TopicRuntime {
 		ClusterRuntime.of(cluster).ifPresent((node) -> node.putInitialMetadata(TopicProtocol.flagOf(process)));
 		this.protocol = new TopicProtocol(cluster.state(), process, limits, new Output());
 		run(this.protocol::start);
+		ClusterRuntime.of(cluster)
+			.ifPresent((node) -> run((now) -> this.protocol.stretchTimeouts(node.timing()::stretch)));
 		// it stays until the messenger closes, so that late frames are not dead letters
 		messenger
 			.handle(HandlerRegistration.of(InternalHandlers.TOPICS, this::onFrame, byte[].class).runningOnEventLoop());

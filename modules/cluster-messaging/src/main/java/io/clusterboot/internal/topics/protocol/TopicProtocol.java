@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 import io.clusterboot.Capability;
@@ -27,6 +28,7 @@ import io.clusterboot.internal.ExponentialBackoff;
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.serving.MemberKind;
+import io.clusterboot.internal.time.PeerWait;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Cancel;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Finished;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Finishing;
@@ -92,7 +94,7 @@ public final class TopicProtocol {
 	private static final long FINISH_TIMEOUT_MS = 5000;
 
 	/** How long end marks may arrive after their sender has left. */
-	private static final long END_MARK_GRACE_MS = 2000;
+	private static final long END_MARK_GRACE_MS = PeerWait.DIAL.baseMs();
 
 	private final Map<NodeId, Peer> peers = new TreeMap<>();
 
@@ -121,6 +123,8 @@ public final class TopicProtocol {
 
 	/** The process whose hub this one relies on; null if it relies on none. */
 	private @Nullable Peer elected;
+
+	private LongUnaryOperator stretch = LongUnaryOperator.identity();
 
 	private ClusterState state;
 
@@ -168,6 +172,11 @@ public final class TopicProtocol {
 	/** Reads the initial state. Call it before any other method. */
 	public void start(long now) {
 		onState(this.state, now);
+	}
+
+	/** Extends the wait for a peer whose end would report a gap. */
+	public void stretchTimeouts(LongUnaryOperator stretch) {
+		this.stretch = stretch;
 	}
 
 	/** Returns when to call {@link #onTick}. Each input may make it earlier. */
@@ -580,7 +589,7 @@ public final class TopicProtocol {
 		}
 		else if (left && !hasEnded(peer)) {
 			peer.leftAt = now;
-			this.timeoutAt = Math.min(this.timeoutAt, now + END_MARK_GRACE_MS);
+			this.timeoutAt = Math.min(this.timeoutAt, now + this.stretch.applyAsLong(END_MARK_GRACE_MS));
 			peer.reachable = false;
 			this.publisher.onGone(peer);
 		}
@@ -605,9 +614,10 @@ public final class TopicProtocol {
 	 */
 	public void onTick(ClusterState latest, long now) {
 		this.publisher.expire(now);
+		long grace = this.stretch.applyAsLong(END_MARK_GRACE_MS);
 		this.peers.values()
 			.stream()
-			.filter((peer) -> peer.hasLeft() && (hasEnded(peer) || now - peer.leftAt >= END_MARK_GRACE_MS))
+			.filter((peer) -> peer.hasLeft() && (hasEnded(peer) || now - peer.leftAt >= grace))
 			.toList()
 			.forEach(this::remove);
 		checkComplete(latest, now);
@@ -627,7 +637,7 @@ public final class TopicProtocol {
 		this.timeoutAt = this.peers.values()
 			.stream()
 			.filter(Peer::hasLeft)
-			.mapToLong((peer) -> peer.leftAt + END_MARK_GRACE_MS)
+			.mapToLong((peer) -> peer.leftAt + grace)
 			.reduce((this.finishing && !this.finished) ? this.finishDeadline : OFF, Math::min);
 	}
 
