@@ -71,8 +71,8 @@ public final class ClusterOwnershipAutoConfiguration {
 	@Lazy(false)
 	DefaultClusterJobs clusterJobs(ClusterHolder node, Messenger messenger, OwnershipServices services,
 			Singletons singletons, ShutdownSequence shutdown, Environment environment) {
-		DefaultClusterJobs jobs = new DefaultClusterJobs(node.runtime(), messenger, services.ownership(), singletons,
-				environment.getProperty("spring.application.name", ""));
+		DefaultClusterJobs jobs = new DefaultClusterJobs(node.runtime(), node.runtime().timing(), messenger,
+				services.ownership(), singletons, environment.getProperty("spring.application.name", ""));
 		shutdown.node().onShutdown(ShutdownStage.LOCKS, jobs::flush);
 		return jobs;
 	}

@@ -37,6 +37,7 @@ import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.ownership.ShardClaim;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.sharing.Question;
+import io.clusterboot.internal.time.Timing;
 import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
@@ -109,8 +110,8 @@ final class ClusteredNetwork implements EntityNetwork {
 	}
 
 	@Override
-	public int timeoutFactor() {
-		return this.cluster.timeoutFactor();
+	public Timing timing() {
+		return this.cluster.timing();
 	}
 
 	@Override

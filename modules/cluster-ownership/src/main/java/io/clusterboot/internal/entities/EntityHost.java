@@ -266,7 +266,7 @@ final class EntityHost {
 					listing != null);
 			this.shardLog = new ShardLog(this.state.statistics());
 			this.placement = new Placement(this.state, mailboxes, EntityHost.this.network.hosts(type.name()),
-					EntityHost.this.network.timeoutFactor(), this.gate, this, Timer.now());
+					EntityHost.this.network.timing(), this.gate, this, Timer.now());
 		}
 
 		/** Returns whether the type has drained. */

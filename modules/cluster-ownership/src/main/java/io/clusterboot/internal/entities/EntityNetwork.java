@@ -11,6 +11,8 @@ import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
 import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.health.KeyDelay;
+import io.clusterboot.internal.time.Timing;
+import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 
 /** What entities need of their cluster, or of its absence. */
@@ -27,9 +29,9 @@ interface EntityNetwork {
 		return null;
 	}
 
-	/** Returns by how much this node stretches its leases, and its waits for others. */
-	default int timeoutFactor() {
-		return 1;
+	/** Returns the model of time of this node. */
+	default Timing timing() {
+		return new Timing(ClusterSettings.builder().build());
 	}
 
 	/** Whether only the end of a split can give a shard a host that this node reaches. */

@@ -18,6 +18,7 @@ import io.clusterboot.internal.jobs.JobStatus.State;
 import io.clusterboot.internal.jobs.v1.JobCommandRequest;
 import io.clusterboot.internal.jobs.v1.JobCommandResponse;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.time.Timing;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
@@ -31,7 +32,11 @@ public final class DefaultClusterJobs implements ClusterJobs, AutoCloseable {
 
 	private static final String HANDLER = "clusterboot.jobs.command";
 
-	/** Longer than the owner waits for the confirmation of a checkpoint. */
+	/**
+	 * Longer than an owner without a timeout factor waits for the confirmation of a
+	 * checkpoint. It does not grow, as the endpoint must answer before its clients give
+	 * up.
+	 */
 	private static final Duration TIMEOUT = Duration.ofMillis(4500);
 
 	private final Cluster cluster;
@@ -50,11 +55,11 @@ public final class DefaultClusterJobs implements ClusterJobs, AutoCloseable {
 	 * Creates the board of a node, before the node joins its cluster.
 	 * @param application the name that the replicas of this application share
 	 */
-	public DefaultClusterJobs(Cluster cluster, Messenger messenger, Ownership ownership, JobCommandHandler handler,
-			String application) {
+	public DefaultClusterJobs(Cluster cluster, Timing timing, Messenger messenger, Ownership ownership,
+			JobCommandHandler handler, String application) {
 		this.cluster = cluster;
 		this.messenger = messenger;
-		this.board = new SharedJobBoard(cluster, messenger);
+		this.board = new SharedJobBoard(cluster, timing, messenger);
 		this.reports = new JobReports(cluster, this.board, ownership, application);
 		this.handler = handler;
 		this.registration = messenger.handle(HandlerRegistration.of(HANDLER, this::onRequest, JobCommandRequest.class));

@@ -32,6 +32,8 @@ import io.clusterboot.internal.jobs.JobBoard.Batch;
 import io.clusterboot.internal.jobs.v1.JobUpdates;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.DaemonThreads;
+import io.clusterboot.internal.time.PeerWait;
+import io.clusterboot.internal.time.Timing;
 import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
@@ -69,14 +71,16 @@ final class SharedJobBoard implements AutoCloseable {
 	private static final long NOTIFICATION_PAUSE_MS = 100;
 
 	/** A broken connection fails an update at once, so this only spares a slow member. */
-	private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(30);
+	private static final PeerWait UPDATE_TIMEOUT = PeerWait.SLOW_CONNECTION;
 
-	private static final Duration CHECKPOINT_TIMEOUT = Duration.ofSeconds(3);
+	private static final PeerWait CHECKPOINT_TIMEOUT = PeerWait.NEWS;
 
 	/** How long a member that stops waits until the others have its last runs. */
 	private static final long FLUSH_TIMEOUT_MS = 1000;
 
 	private final Cluster cluster;
+
+	private final Timing timing;
 
 	private final Messenger messenger;
 
@@ -119,8 +123,9 @@ final class SharedJobBoard implements AutoCloseable {
 
 	private long sentAt = Timer.now();
 
-	SharedJobBoard(Cluster cluster, Messenger messenger) {
+	SharedJobBoard(Cluster cluster, Timing timing, Messenger messenger) {
 		this.cluster = cluster;
+		this.timing = timing;
 		this.messenger = messenger;
 		this.state = cluster.state();
 		this.board = new JobBoard(this.state);
@@ -200,7 +205,8 @@ final class SharedJobBoard implements AutoCloseable {
 
 	private CompletableFuture<Void> askForCheckpoint(NodeId member, String singleton) {
 		return this.messenger
-			.<JobUpdates>ask(member, CHECKPOINT_HANDLER, singleton, Map.of(), JobUpdates.class, CHECKPOINT_TIMEOUT)
+			.<JobUpdates>ask(member, CHECKPOINT_HANDLER, singleton, Map.of(), JobUpdates.class,
+					scaled(CHECKPOINT_TIMEOUT))
 			.thenAccept((answer) -> change((board) -> board.onUpdates(member, answer)))
 			.exceptionally((failure) -> {
 				// as a node without Spring, which has no copies
@@ -208,6 +214,10 @@ final class SharedJobBoard implements AutoCloseable {
 						String.valueOf(failure));
 				return null;
 			});
+	}
+
+	private Duration scaled(PeerWait wait) {
+		return Duration.ofMillis(this.timing.of(wait));
 	}
 
 	private JobUpdates onCheckpointQuery(IncomingMessage message) {
@@ -246,7 +256,8 @@ final class SharedJobBoard implements AutoCloseable {
 
 	private void askForList(String digest, NodeId member) {
 		Future<?> unused = this.messenger
-			.<JobUpdates>ask(member, LIST_HANDLER, "", Map.of(), JobUpdates.class, UPDATE_TIMEOUT, Failover.ALWAYS)
+			.<JobUpdates>ask(member, LIST_HANDLER, "", Map.of(), JobUpdates.class, scaled(UPDATE_TIMEOUT),
+					Failover.ALWAYS)
 			.whenCompleteAsync((jobs, failure) -> {
 				if (jobs != null) {
 					change((board) -> board.onList(jobs));
@@ -287,7 +298,7 @@ final class SharedJobBoard implements AutoCloseable {
 		}
 		for (Batch batch : batches) {
 			Future<?> unused = this.messenger
-				.ask(batch.to(), HANDLER, batch.updates(), Map.of(), String.class, UPDATE_TIMEOUT)
+				.ask(batch.to(), HANDLER, batch.updates(), Map.of(), String.class, scaled(UPDATE_TIMEOUT))
 				.whenCompleteAsync((answer, failure) -> {
 					if (failure == null) {
 						onAnswered(batch.to());

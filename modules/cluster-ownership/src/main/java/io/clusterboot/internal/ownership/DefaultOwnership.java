@@ -18,6 +18,7 @@ import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipOwners;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
+import io.clusterboot.internal.time.PeerWait;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.KeyOwner;
@@ -33,8 +34,6 @@ public final class DefaultOwnership implements Ownership {
 
 	/** The handler of requests to go on standby ("true") or to become active. */
 	public static final String STANDBY_HANDLER = "clusterboot.standby";
-
-	private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(1);
 
 	private final Cluster cluster;
 
@@ -181,7 +180,8 @@ public final class DefaultOwnership implements Ownership {
 		if (leader == null) {
 			return CompletableFuture.failedFuture(new NotPrimaryException("There is no leader at the moment"));
 		}
-		return this.messenger.ask(leader, OwnershipRuntime.HANDLER, question, Map.of(), answer, QUERY_TIMEOUT);
+		return this.messenger.ask(leader, OwnershipRuntime.HANDLER, question, Map.of(), answer,
+				Duration.ofMillis(this.runtime.timing().of(PeerWait.INQUIRY)));
 	}
 
 	/** Interrupts owners that do not stop in time. */

@@ -300,7 +300,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 		}
 		present.checkpoint = text;
 		present.recorded.accumulateAndGet(saved, Math::max);
-		return present.awaitBackup(saved);
+		return present.awaitBackup(saved, this.runtime.timing().stretch(Grant.BACKUP_TIMEOUT_MS));
 	}
 
 	@Override
@@ -469,8 +469,8 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 			notifyAll();
 		}
 
-		private synchronized boolean awaitBackup(long checkpoint) throws InterruptedException {
-			long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACKUP_TIMEOUT_MS);
+		private synchronized boolean awaitBackup(long checkpoint, long timeoutMs) throws InterruptedException {
+			long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
 			while (this.backedUp < checkpoint) {
 				long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
 				if (left <= 0) {

@@ -7,6 +7,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.jobs.v1.JobUpdates;
+import io.clusterboot.internal.time.Timings;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.standalone.ClusterNode;
 import io.clusterboot.testsupport.Patience;
@@ -24,7 +25,8 @@ class SharedJobBoardTests {
 
 	private final ClusterNode node = start(List.of());
 
-	private final SharedJobBoard board = new SharedJobBoard(this.node.cluster(), this.node.messenger());
+	private final SharedJobBoard board = new SharedJobBoard(this.node.cluster(), Timings.usual(),
+			this.node.messenger());
 
 	@AfterEach
 	void stop() {

@@ -37,8 +37,10 @@ import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.ownership.Message;
 import io.clusterboot.internal.ownership.ProcessWatch;
+import io.clusterboot.internal.time.Timing;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.ownership.OwnedKey;
+import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 
 /** A process that hosts and calls entities. It checks the invariants at each turn. */
@@ -116,7 +118,8 @@ final class EntityProcess implements Placement.Output, RangeGate.Output {
 		this.mailboxes = new Mailboxes(this.limits, this::wake);
 		this.type = this.mailboxes.addType(EntitySimulation.TYPE, 5000, simulation.isAlwaysOn());
 		this.gate = (this.size > 0) ? new RangeGate(EntitySimulation.TYPE, this.size, this) : null;
-		this.placement = new Placement(this.type, this.mailboxes, this.hosts, 1, this.gate, this, now());
+		this.placement = new Placement(this.type, this.mailboxes, this.hosts,
+				new Timing(ClusterSettings.builder().build()), this.gate, this, now());
 		if (simulation.isAlwaysOn()) {
 			after(TICK_MS, this::readList);
 		}

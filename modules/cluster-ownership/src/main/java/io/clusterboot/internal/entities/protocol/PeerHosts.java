@@ -13,6 +13,8 @@ import java.util.function.Function;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.ExponentialBackoff;
+import io.clusterboot.internal.time.PeerWait;
+import io.clusterboot.internal.time.Timing;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +40,9 @@ final class PeerHosts {
 	private static final int FORMER_PEERS = 256;
 
 	/** How often a neighbour is asked, and how long its answer may take. */
-	private static final long WATCH_MS = 3000;
+	private static final PeerWait WATCH = PeerWait.NEWS;
+
+	private final Timing timing;
 
 	private final BiConsumer<NodeId, ShardAnnouncement> output;
 
@@ -57,8 +61,9 @@ final class PeerHosts {
 
 	private long watchAt = Long.MIN_VALUE;
 
-	PeerHosts(Hosts hosts, BiConsumer<NodeId, ShardAnnouncement> output) {
+	PeerHosts(Hosts hosts, Timing timing, BiConsumer<NodeId, ShardAnnouncement> output) {
 		this.hosts = hosts;
+		this.timing = timing;
 		this.output = output;
 		onHosts(hosts);
 	}
@@ -130,7 +135,7 @@ final class PeerHosts {
 	 */
 	long watchNeighbours(List<NodeId> candidates, long now) {
 		if (now >= this.watchAt) {
-			this.watchAt = now + WATCH_MS;
+			this.watchAt = now + this.timing.of(WATCH);
 			this.peers.values().forEach((peer) -> peer.silent = peer.confirmed < peer.askedVersion);
 			List<NodeId> up = this.hosts.up();
 			int self = up.indexOf(this.hosts.self());

@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.time.LeaseTimes;
 import io.clusterboot.internal.time.Pacing;
+import io.clusterboot.internal.time.PeerWait;
+import io.clusterboot.internal.time.Timing;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +34,7 @@ public final class Placement {
 	private static final long FINISH_MS = 1000;
 
 	/** How long a shard with listed ids is left to the host that should claim it. */
-	private static final long ORPHAN_MS = 2000;
+	private static final PeerWait ORPHAN = PeerWait.DIAL;
 
 	/** How long a rebalance waits for passivations: well below the timeout of a call. */
 	private static final long PASSIVATE_MS = 5000;
@@ -90,7 +92,7 @@ public final class Placement {
 
 	private final PeerHosts peers;
 
-	private final LeaseTimes leases;
+	private final Timing timing;
 
 	/** The hosts that take shards. */
 	private List<NodeId> candidates = List.of();
@@ -142,17 +144,16 @@ public final class Placement {
 
 	/**
 	 * Creates the placement.
-	 * @param timeoutFactor stretches the times that follow from those of leases
 	 * @param gate null unless the ids are a range
 	 */
-	public Placement(HostedType type, Mailboxes mailboxes, Hosts hosts, int timeoutFactor, @Nullable RangeGate gate,
+	public Placement(HostedType type, Mailboxes mailboxes, Hosts hosts, Timing timing, @Nullable RangeGate gate,
 			Output output, long now) {
 		this.gate = gate;
-		this.leases = new LeaseTimes(timeoutFactor);
+		this.timing = timing;
 		this.type = type;
 		this.mailboxes = mailboxes;
 		this.output = output;
-		this.peers = new PeerHosts(hosts, output::send);
+		this.peers = new PeerHosts(hosts, timing, output::send);
 		updateCandidates(now);
 	}
 
@@ -290,7 +291,7 @@ public final class Placement {
 		boolean orphans = this.type.alwaysOn != null && this.candidates.contains(this.peers.hosts().self())
 				&& this.type.shards.stream().anyMatch(this::isOrphan) && this.type.shards.stream()
 					.noneMatch((shard) -> shard.state == Shard.State.CLAIMING && isOrphan(shard));
-		this.adoptAt = orphans ? Math.min(this.adoptAt, now + ORPHAN_MS) : Long.MAX_VALUE;
+		this.adoptAt = orphans ? Math.min(this.adoptAt, now + this.timing.of(ORPHAN)) : Long.MAX_VALUE;
 	}
 
 	private boolean isOrphan(Shard shard) {
@@ -400,7 +401,7 @@ public final class Placement {
 		}
 		else {
 			// an idle host does not watch its lease, and the loss shows a long lack of it
-			this.leaseBy = Math.min(this.leaseBy, any.isLost() ? now : now + this.leases.stretch(NO_LEASE_MS));
+			this.leaseBy = Math.min(this.leaseBy, any.isLost() ? now : now + this.timing.leases().stretch(NO_LEASE_MS));
 		}
 		if ((now >= this.leaseBy) != (probe != null)) {
 			if (probe != null) {
@@ -438,7 +439,7 @@ public final class Placement {
 
 	private void step(Shard shard, long now) {
 		if (shard.isOwned() && shard.lock().isLost()) {
-			abort(shard, now + this.leases.stretch(ABORT_MS), now);
+			abort(shard, now + this.timing.leases().stretch(ABORT_MS), now);
 		}
 		if (shard.lapsed && shard.isOwned() && shard.lock().isHeld()) {
 			shard.lapsed = false;
@@ -584,7 +585,7 @@ public final class Placement {
 				NodeId target = moveTarget(shard);
 				if (target != null) {
 					setSuccessor(shard, target);
-					shard.until = now + this.leases.stretch(OFFER_MS);
+					shard.until = now + this.timing.leases().stretch(OFFER_MS);
 					this.offerAt = now + OFFER_PAUSE_MS;
 				}
 			}

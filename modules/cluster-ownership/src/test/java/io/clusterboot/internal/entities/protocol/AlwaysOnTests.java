@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.time.Timings;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,7 +29,7 @@ class AlwaysOnTests {
 	private final Host host = new Host();
 
 	private final Placement placement = new Placement(this.type, this.mailboxes,
-			Hosts.alone(new NodeId(new NodeAddress("a", 1), 1)), 1, null, this.host, 0);
+			Hosts.alone(new NodeId(new NodeAddress("a", 1), 1)), Timings.usual(), null, this.host, 0);
 
 	private long now;
 

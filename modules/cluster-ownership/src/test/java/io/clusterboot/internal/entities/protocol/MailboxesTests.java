@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.time.Timings;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -390,7 +391,7 @@ class MailboxesTests {
 	private void useType(String name) {
 		this.type = this.mailboxes.addType(name, 60_000, false);
 		this.placement = new Placement(this.type, this.mailboxes, Hosts.alone(new NodeId(new NodeAddress("a", 1), 1)),
-				1, null, new GrantingOutput(), 0);
+				Timings.usual(), null, new GrantingOutput(), 0);
 	}
 
 	private void call(String id, int depth, int bytes) {

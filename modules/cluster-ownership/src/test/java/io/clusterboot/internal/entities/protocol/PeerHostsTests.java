@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.time.Timings;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +29,11 @@ class PeerHostsTests {
 		announce(peers, 1, false, 0);
 		announce(peers, 2, false, 1);
 		assertThat(heldAsKnownTo(2)).isEqualTo(2);
+	}
+
+	@Test
+	void theTimeoutFactorGivesANeighbourLongerToAnswer() {
+		assertThat(among(3).watchNeighbours(List.of(host(1)), 0)).isEqualTo(12_000);
 	}
 
 	@Test
@@ -92,7 +98,7 @@ class PeerHostsTests {
 		return new PeerHosts(
 				new Hosts(host(0), false, false, Set.copyOf(all),
 						all.stream().collect(Collectors.toMap(NodeId::address, Function.identity())), all),
-				this.latest::put);
+				Timings.withFactor(4), this.latest::put);
 	}
 
 	/** The host holds some shards, and offers them to host 1. */
