@@ -12,7 +12,7 @@ expectations:
   # The limit is the sum of these steps, in ms:
   #   2550  the vote of node 1 is bound to the leader (LeaseTimes.bound)
   #    100  node 1 requests its own vote again (Votes.RETRY_MS)
-  #   1300  the slowest answer of the simulated witness (50 + Witness.TIMEOUT / 2)
+  #   1300  the slowest answer of the simulated witness (50 + Witness.timeout / 2)
   #   7650  the work of former owners ends (LeaseTimes.end)
   #     50  the leader checks the waiting keys (Coordinator.RETRY_MS)
   #    800  the simulation may lose the grant, which the next report repeats (LeaseTimes.RENEWAL_MS)
