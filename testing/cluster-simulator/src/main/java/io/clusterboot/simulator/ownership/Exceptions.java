@@ -44,7 +44,7 @@ final class Exceptions implements SimulationListener {
 
 	private boolean applies;
 
-	/** When nodes may last have been unable to hear from each other. */
+	/** When the network may last have separated nodes. */
 	private long separatedAt = -MERGE_MS;
 
 	/** Whether one of the cases has occurred. */
@@ -63,8 +63,7 @@ final class Exceptions implements SimulationListener {
 	@Override
 	public void onSettled(SimulatedNode node) {
 		SimulatedCluster cluster = node.cluster();
-		if (this.forgettable && (cluster.network().isDisturbed()
-				|| cluster.nodes().stream().anyMatch((other) -> other.isRunning() && !other.isHealthy()))) {
+		if (this.forgettable && cluster.network().isDisturbed()) {
 			this.separatedAt = cluster.now();
 		}
 	}
