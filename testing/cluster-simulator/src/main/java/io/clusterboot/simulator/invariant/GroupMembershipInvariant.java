@@ -16,18 +16,23 @@ import io.clusterboot.internal.state.MemberTable;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNetwork;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import io.clusterboot.simulator.cluster.SimulatedStore;
 import io.clusterboot.simulator.cluster.SimulationListener;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Invariant 16: a healthy node is in a group after 10 s if it is a seed node or reaches a
  * seed node during that time. For a process that has been a member, reaching a member of
- * its last group is sufficient. The time restarts when the links of the node change.
+ * its last group is sufficient, and without seed nodes so is reaching the leader. The
+ * time restarts when the links of the node change.
  */
 final class GroupMembershipInvariant implements SimulationListener {
 
 	/** The longest time for which a healthy node may be in no group. */
 	private static final long MAX_OUTSIDE_MS = 10_000;
+
+	/** The longest time for which a seed node waits for the answers of the others. */
+	private static final long MAX_AWAITING_MS = 20_000;
 
 	private static final long CHECK_INTERVAL_MS = 500;
 
@@ -41,6 +46,9 @@ final class GroupMembershipInvariant implements SimulationListener {
 
 	/** The time since which each process has been healthy. */
 	private final long[] healthySince;
+
+	/** The time at which each node last began to look for a group. */
+	private final long[] searchesSince;
 
 	/** The nodes from which each node is cut off. */
 	private final BitSet[] cutOff;
@@ -63,6 +71,7 @@ final class GroupMembershipInvariant implements SimulationListener {
 	private GroupMembershipInvariant(SimulatedCluster cluster) {
 		this.cluster = cluster;
 		this.healthySince = new long[cluster.nodes().size()];
+		this.searchesSince = new long[cluster.nodes().size()];
 		this.cutOff = Stream.generate(BitSet::new).limit(cluster.nodes().size()).toArray(BitSet[]::new);
 		this.disturbedAt = new long[cluster.nodes().size()];
 	}
@@ -84,6 +93,7 @@ final class GroupMembershipInvariant implements SimulationListener {
 	@Override
 	public void onStarted(SimulatedNode node) {
 		this.known.remove(node.index());
+		this.searchesSince[node.index()] = this.cluster.now();
 		restartTimer(node);
 	}
 
@@ -95,6 +105,7 @@ final class GroupMembershipInvariant implements SimulationListener {
 	/** Restarts the time, because the node may need to join again. */
 	@Override
 	public void onEnded(SimulatedNode node, Output.@Nullable Terminated end) {
+		this.searchesSince[node.index()] = this.cluster.now();
 		this.outside.remove(node.index());
 		if (!node.isRunning()) {
 			restartTimer(node);
@@ -144,7 +155,7 @@ final class GroupMembershipInvariant implements SimulationListener {
 				&& other.settings().seedNodes().contains(other.address());
 		boolean known = this.known.getOrDefault(node.index(), MemberTable.EMPTY).at(other.address()) != null;
 		// a leaving member admits no other node
-		boolean able = (other.protocolState() != null) ? isMember(other) && (seed || known)
+		boolean able = (other.protocolState() != null) ? isMember(other) && (seed || known || findsLeader(node, other))
 				: seed && !mayAwaitAnother(other);
 		// a node cannot prove its database while only it cannot reach it
 		boolean unproven = node.isWitnessAway() && !other.isWitnessAway();
@@ -153,14 +164,30 @@ final class GroupMembershipInvariant implements SimulationListener {
 	}
 
 	/**
-	 * Returns whether a seed node may have evidence of a node that does not answer, for
-	 * which it waits before it forms a group: an accepted connection, or a row in the
+	 * Returns whether a node without seed nodes finds the other one as the holder of the
+	 * lease. It asks one node at a time, so each that does not answer may delay it.
+	 */
+	private boolean findsLeader(SimulatedNode node, SimulatedNode other) {
+		boolean looksUp = node.settings().seedNodes().isEmpty() && !node.settings().contactPoints().isEmpty();
+		return looksUp && other.hasWitness() && !node.isWitnessAway() && !other.isWitnessAway()
+				&& SimulatedStore.of(node) == SimulatedStore.of(other) && this.cutOff[node.index()].isEmpty()
+				&& this.cluster.nodes().stream().filter(SimulatedNode::isRunning).allMatch(SimulatedNode::isHealthy);
+	}
+
+	/**
+	 * Returns whether a seed node may have evidence of another one that does not answer,
+	 * for which it waits before it forms a group: an accepted connection, or a row in the
 	 * database.
 	 */
 	private boolean mayAwaitAnother(SimulatedNode node) {
+		if (this.cluster.now() - this.searchesSince[node.index()] > MAX_AWAITING_MS) {
+			return false;
+		}
 		boolean readsRows = node.settings().quorum().mode() == QuorumMode.WITNESS;
-		return this.cluster.nodes()
+		return node.settings()
+			.seedNodes()
 			.stream()
+			.map((seed) -> this.cluster.node(SimulatedCluster.indexOf(seed)))
 			.anyMatch((other) -> other != node && other.process() > 0 && ((other.isRunning() && !other.isHealthy())
 					|| (readsRows && this.cluster.network().isDisturbed(node, other))));
 	}
