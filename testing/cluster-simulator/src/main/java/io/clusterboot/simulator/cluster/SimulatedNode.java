@@ -500,6 +500,7 @@ public final class SimulatedNode {
 
 	/** Makes the group of this node take over, as an operator does at this node. */
 	public void takeOver() {
+		this.cluster.listeners().forEach((listener) -> listener.onTakeOverCommand(this));
 		arrive(new Input.TakeOver(1));
 	}
 

@@ -127,4 +127,8 @@ public interface SimulationListener {
 	default void onDownCommand(SimulatedNode node, long incarnation) {
 	}
 
+	/** An operator has told a node to take over. */
+	default void onTakeOverCommand(SimulatedNode node) {
+	}
+
 }

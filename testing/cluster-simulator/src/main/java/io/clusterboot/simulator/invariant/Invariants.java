@@ -24,8 +24,8 @@ public final class Invariants {
 	public static void watch(SimulatedCluster cluster) {
 		boolean large = cluster.setup().nodes().size() > MAX_NODES_FOR_ALL_CHECKS;
 		List<SimulationListener> always = List.of(new StatusInvariants(), new LeaderActionInvariant(),
-				new SinglePrimaryInvariant(), new ReachabilityInvariants(), new ClusterIdInvariant(),
-				new TrafficInvariant());
+				new SinglePrimaryInvariant(), new VoteExpiryInvariant(), new ReachabilityInvariants(),
+				new ClusterIdInvariant(), new TrafficInvariant());
 		always.forEach(cluster::listen);
 		if (!large) {
 			List.of(new SeenStateInvariants(), new MergeInvariants(), new UpNumberInvariant(),

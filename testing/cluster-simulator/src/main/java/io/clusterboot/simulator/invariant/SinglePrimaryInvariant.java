@@ -1,8 +1,10 @@
 package io.clusterboot.simulator.invariant;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
@@ -50,7 +52,7 @@ final class SinglePrimaryInvariant implements SimulationListener {
 
 	/**
 	 * The last time at which groups may have been unable to merge, because the network
-	 * was disturbed, a process was slow or paused, or no seed node was running.
+	 * was disturbed, a process was slow or paused, or they could not find each other.
 	 */
 	private long troubledAt = -1;
 
@@ -78,14 +80,8 @@ final class SinglePrimaryInvariant implements SimulationListener {
 
 	@Override
 	public void onTablesChanged(SimulatedNode node, Tables before, Tables after, boolean own) {
-		if (own && before.members().group() != after.members().group()) {
-			before.members()
-				.group()
-				.voters()
-				.addresses()
-				.stream()
-				.filter((voter) -> !after.members().group().voters().addresses().contains(voter))
-				.forEach((voter) -> expired(node, voter));
+		if (own) {
+			VoteExpiryInvariant.expiredVotes(before, after).forEach((voter) -> expired(node, voter));
 		}
 	}
 
@@ -100,7 +96,7 @@ final class SinglePrimaryInvariant implements SimulationListener {
 
 	private void observe(SimulatedNode node) {
 		long now = node.cluster().now();
-		if (node.isSlow() || node.cluster().network().isDisturbed() || !isAnySeedNodeRunning(node)) {
+		if (node.isSlow() || node.cluster().network().isDisturbed() || !canFindOtherGroups(node)) {
 			this.troubledAt = now;
 		}
 		else if (now - this.troubledAt > MAX_MERGE_MS) {
@@ -108,11 +104,14 @@ final class SinglePrimaryInvariant implements SimulationListener {
 		}
 	}
 
-	private static boolean isAnySeedNodeRunning(SimulatedNode node) {
-		return node.settings()
-			.seedNodes()
-			.stream()
-			.anyMatch((seed) -> node.cluster().node(SimulatedCluster.indexOf(seed)).isRunning());
+	private static boolean canFindOtherGroups(SimulatedNode node) {
+		List<NodeAddress> seedNodes = node.settings().seedNodes();
+		if (seedNodes.isEmpty()) {
+			return !node.isWitnessAway();
+		}
+		return seedNodes.stream()
+			.map((seed) -> node.cluster().node(SimulatedCluster.indexOf(seed)))
+			.anyMatch((seed) -> seed.isRunning() && !seed.isPaused());
 	}
 
 	@Override
@@ -150,21 +149,31 @@ final class SinglePrimaryInvariant implements SimulationListener {
 		if (group.settings().seedNodes().stream().anyMatch((seed) -> hasExpired(node.cluster(), group, seed))) {
 			return true;
 		}
-		this.differed = !isConfiguredEverywhere(node.cluster(), group.settings().seedNodes())
-				|| (this.differed && this.calmAt < node.cluster().now());
-		return this.differed;
+		List<NodeAddress> inForce = group.settings().seedNodes();
+		this.differed = mayBeSplit(node.cluster()) && (this.differed
+				|| isConfiguredAnywhere(node.cluster(), (other) -> !inForce.equals(other.stream().sorted().toList())));
+		// such nodes never ask each other, even in a whole network
+		return this.differed || isConfiguredAnywhere(node.cluster(),
+				(other) -> !inForce.equals(other) && Collections.disjoint(inForce, other));
 	}
 
-	private static boolean isConfiguredEverywhere(SimulatedCluster cluster, List<NodeAddress> seedNodes) {
-		List<NodeAddress> same = seedNodes;
+	private boolean mayBeSplit(SimulatedCluster cluster) {
+		return this.calmAt != cluster.now() || cluster.nodes().stream().anyMatch(SimulatedNode::isPaused);
+	}
+
+	/** Returns whether the seed nodes of a running node meet the condition. */
+	private static boolean isConfiguredAnywhere(SimulatedCluster cluster, Predicate<List<NodeAddress>> condition) {
+		List<NodeAddress> tested = null;
 		for (SimulatedNode node : cluster.nodes()) {
 			List<NodeAddress> configured = node.settings().seedNodes();
-			if (!configured.equals(same) && !seedNodes.equals(configured.stream().sorted().toList())) {
-				return false;
+			if (node.isRunning() && !configured.equals(tested)) {
+				if (condition.test(configured)) {
+					return true;
+				}
+				tested = configured;
 			}
-			same = configured;
 		}
-		return true;
+		return false;
 	}
 
 	/**
@@ -177,7 +186,7 @@ final class SinglePrimaryInvariant implements SimulationListener {
 		}
 		long started = this.startedAt.getOrDefault(seed, Long.MAX_VALUE);
 		if (started <= this.expiredAt.getOrDefault(seed, 0L)) {
-			return cluster.node(SimulatedCluster.indexOf(seed)).isRunning();
+			return mayBeSplit(cluster) && cluster.node(SimulatedCluster.indexOf(seed)).isRunning();
 		}
 		boolean hasReachedTheGroup = this.calmAt - started > MAX_MERGE_MS;
 		return started <= this.troubledAt && !hasReachedTheGroup;
