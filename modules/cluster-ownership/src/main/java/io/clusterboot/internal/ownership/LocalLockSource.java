@@ -152,6 +152,11 @@ final class LocalLockSource extends LockSource {
 	}
 
 	@Override
+	boolean isPrimary() {
+		return true;
+	}
+
+	@Override
 	ClusterState state() {
 		throw new IllegalStateException("A local claim is never without an answer");
 	}

@@ -119,13 +119,17 @@ public final class LockClaim implements ClaimListener {
 		if (this.token != 0 || this.lost) {
 			return 0;
 		}
-		return (isFutile(this.runtime.delay()) ? LockTimeout.FUTILE_NANOS : this.timeout.limit(this.waiting))
-				- waitedNanos();
+		return (isFutile(this.runtime.delay()) ? LockTimeout.FUTILE_NANOS : limit(this.waiting)) - waitedNanos();
+	}
+
+	private long limit(boolean held) {
+		boolean inVain = this.timeout.forFirstLeader() > 0 && !this.runtime.isPrimary();
+		return (inVain ? this.timeout.withoutFactor(this.runtime.timing().leasesAtStart()) : this.timeout).limit(held);
 	}
 
 	private boolean isFutile(@Nullable KeyDelay delay) {
 		return delay != null && !isAnswered()
-				&& delay.outlasts(TimeUnit.NANOSECONDS.toMillis(this.timeout.limit(false) - waitedNanos()));
+				&& delay.outlasts(TimeUnit.NANOSECONDS.toMillis(limit(false) - waitedNanos()));
 	}
 
 	@Override

@@ -43,6 +43,10 @@ abstract class LockSource {
 
 	abstract ClusterState state();
 
+	boolean isPrimary() {
+		return state().isPrimary();
+	}
+
 	abstract Notices notices();
 
 	abstract Timing timing();

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.time.LeaseTimes;
 
 /**
  * How long an attempt waits for a lock, and which grant it accepts. Times are ns from the
@@ -32,6 +33,16 @@ record LockTimeout(long forHolder, long forFirstLeader, long overdue) {
 	 */
 	long limit(boolean held) {
 		return held ? this.forHolder : Math.max(this.forHolder, Math.max(ANSWER_NANOS, this.forFirstLeader));
+	}
+
+	/**
+	 * Returns the times for a node whose group cannot elect a leader. The factor covers
+	 * the end of former leases, and would only delay a start that other nodes may wait
+	 * for.
+	 */
+	LockTimeout withoutFactor(LeaseTimes leases) {
+		long added = TimeUnit.MILLISECONDS.toNanos(leases.failover() - LeaseTimes.PLAIN.failover());
+		return new LockTimeout(this.forHolder, Math.max(0, this.forFirstLeader - added), this.overdue);
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.clusterboot.internal.ownership;
 import java.time.Duration;
 
 import io.clusterboot.internal.ownership.LockTimeout.Verdict;
+import io.clusterboot.internal.time.LeaseTimes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,6 +29,14 @@ class LockTimeoutTests {
 	void waitsForTheAnswerButNotLongerThanItsTimeoutForAHolder(long timeout, long first, boolean held, long limit) {
 		assertThat(LockTimeout.of(Duration.ofMillis(timeout), nanos(first), Duration.ZERO).limit(held))
 			.isEqualTo(nanos(limit));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, 0, 15000, 15000", "4, 0, 60000, 15000", "4, 0, 44000, 1000", "4, 90000, 60000, 90000" })
+	void theFactorDelaysNoStartThatCannotGetALeader(int factor, long timeout, long first, long limit) {
+		assertThat(LockTimeout.of(Duration.ofMillis(timeout), nanos(first), Duration.ZERO)
+			.withoutFactor(new LeaseTimes(factor))
+			.limit(false)).isEqualTo(nanos(limit));
 	}
 
 	@ParameterizedTest
