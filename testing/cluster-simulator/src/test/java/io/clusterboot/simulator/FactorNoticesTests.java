@@ -23,13 +23,16 @@ class FactorNoticesTests {
 
 	private final List<String> warnings = new ArrayList<>();
 
+	private final List<String> all = new ArrayList<>();
+
 	@BeforeEach
 	void start() {
 		this.cluster.listen(new SimulationListener() {
 
 			@Override
 			public void onNotice(SimulatedNode node, Output.Notice notice) {
-				if (notice.topic().endsWith("timeout-factor")) {
+				FactorNoticesTests.this.all.add(notice.message());
+				if (notice.severity() == Output.Severity.WARN && notice.topic().endsWith("timeout-factor")) {
 					FactorNoticesTests.this.warnings.add(notice.message());
 				}
 			}
@@ -53,6 +56,13 @@ class FactorNoticesTests {
 		replace(1, 4, former);
 
 		assertThat(this.warnings).hasSize(expected).allMatch((warning) -> warning.contains("has no effect"));
+	}
+
+	@Test
+	void aSeedNodeExplainsTheWaitForItsFormerFactor() {
+		replace(1, 4, 10);
+
+		assertThat(this.all).anyMatch((notice) -> notice.startsWith("Jobs and locks may wait for up to 102 s"));
 	}
 
 	@Test

@@ -6,6 +6,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.MemberRecord;
+import io.clusterboot.internal.time.LeaseTimes;
 import io.clusterboot.internal.time.Pacing;
 import io.clusterboot.settings.ClusterSettings;
 
@@ -54,6 +55,13 @@ final class FactorNotices {
 			this.membership.notice(Output.Severity.WARN, "former-timeout-factor",
 					"The property clusterboot.former-timeout-factor has no effect: " + former
 							+ " is not above clusterboot.timeout-factor. Remove it, as only lowering the factor needs it");
+		}
+		else if (former > 1 && this.settings.seedNodes().contains(this.membership.self.address())) {
+			LeaseTimes leases = this.membership.timing.leasesAtStart();
+			this.membership.notice(Output.Severity.INFO, "former-timeout-factor",
+					"Jobs and locks may wait for up to " + (leases.bound() + leases.end()) / 1000
+							+ " s after the start of this seed node, because of clusterboot.former-timeout-factor="
+							+ former + ". Remove it when all members have the lower factor");
 		}
 	}
 
