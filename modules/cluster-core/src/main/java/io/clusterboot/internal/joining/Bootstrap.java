@@ -378,9 +378,20 @@ public final class Bootstrap {
 		return onUnanswered(from, detail, now);
 	}
 
-	/** A node has accepted the connection for a join, but not answered in time. */
-	public void onSlowJoin() {
+	/**
+	 * A node has accepted the connection for a join, but not answered in time. If this
+	 * node was late, it has probably been admitted, and asks there once more. A join
+	 * elsewhere needs a new incarnation, so that all members would see a removal.
+	 * @param contact the address of the member
+	 * @param detail the reason as text
+	 * @param now the time
+	 * @return the next steps
+	 */
+	public List<BootstrapAction> onSlowJoin(NodeAddress contact, String detail, long now) {
+		boolean repeats = this.phase == Phase.JOINING && this.joinCallTimeout == CALL_TIMEOUT_MS
+				&& this.timing.lateness().recentMs() >= CALL_TIMEOUT_MS;
 		this.joinCallTimeout = doubled(this.joinCallTimeout);
+		return repeats ? joinAt(contact, now) : onJoinUnanswered(contact, detail, now);
 	}
 
 	private static long doubled(long timeout) {

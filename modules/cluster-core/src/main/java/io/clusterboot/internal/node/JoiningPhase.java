@@ -226,10 +226,9 @@ final class JoiningPhase {
 
 			@Override
 			public void onFailure(Disconnect reason, String detail, long now) {
-				if (reason == Disconnect.SLOW) {
-					JoiningPhase.this.bootstrap.onSlowJoin();
-				}
-				perform(JoiningPhase.this.bootstrap.onJoinUnanswered(contact, detail, now), now);
+				Bootstrap bootstrap = JoiningPhase.this.bootstrap;
+				perform((reason == Disconnect.SLOW) ? bootstrap.onSlowJoin(contact, detail, now)
+						: bootstrap.onJoinUnanswered(contact, detail, now), now);
 			}
 
 		});

@@ -32,4 +32,20 @@ class BootstrapTimeoutTests {
 		assertThat(node.joinTimeout()).isEqualTo(join);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "0, 3", "1499, 3", "1500, 2" })
+	void aLateNodeRepeatsItsJoinOnceBeforeItTriesAnotherMember(long late, int next) {
+		ClusterSettings settings = Bootstraps.settings(2, 3);
+		Timing timing = new Timing(settings);
+		Bootstrap node = new Bootstrap(settings, timing, List.of(), Some.address(1), new Random(1));
+		node.start(0);
+		Bootstraps.primary(node, 2, 1);
+		Bootstraps.primary(node, 3, 2);
+		timing.lateness().add(late, 3000);
+
+		assertThat(node.onSlowJoin(Some.address(2), "timed out", 3000))
+			.containsExactly(new BootstrapAction.JoinAt(Some.address(next)));
+		assertThat(node.onSlowJoin(Some.address(next), "timed out", 12_000)).isEmpty();
+	}
+
 }
