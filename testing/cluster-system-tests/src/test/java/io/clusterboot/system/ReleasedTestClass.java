@@ -1,10 +1,8 @@
 package io.clusterboot.system;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -17,8 +15,6 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.clusterboot.testsupport.Project;
 
-import org.springframework.util.function.ThrowingFunction;
-
 /**
  * A compiled test class of the release, which knows whether this build has the same test.
  */
@@ -28,7 +24,8 @@ record ReleasedTestClass(JavaClass type) {
 
 	private static final String TEST = "(org\\.junit|net\\.jqwik)\\..*(Test|TestFactory|TestTemplate|Property|Example)";
 
-	private static final String SCAN = ".*\\.(SpringBootApplication|ComponentScan)";
+	/** A test with such a tag still runs in the fixed set. */
+	private static final String TAG = "import .*\\.Tag;|\\s*@[\\w.]*Tag\\(\"(slow|patient)\"\\)";
 
 	/** Returns the classes that test the public API. */
 	static List<ReleasedTestClass> findAll() {
@@ -74,59 +71,26 @@ record ReleasedTestClass(JavaClass type) {
 
 	/** Returns whether it checks the structure, the sources or the manual. */
 	private boolean inspectsProject() {
-		return this.type.getClassHierarchy()
-			.stream()
-			.filter(ReleasedTestClass::isTestCode)
-			.map((level) -> file(level).getName(0) + "/src/test/java/" + level.getName().replace('.', '/') + ".java")
-			.map(Build.RELEASED::read)
+		return sources().map(Build.RELEASED::read)
 			.anyMatch((source) -> source.contains("com.tngtech.archunit") || source.contains("Path.of(\"..")
 					|| source.contains(Project.class.getName()));
 	}
 
-	/**
-	 * Returns whether this build differs in the class, in a test class that it reaches,
-	 * or in a test resource of their modules.
-	 */
+	/** Returns whether this build lacks the class or a superclass, or differs in one. */
 	boolean hasChanged() {
-		Set<JavaClass> reached = new HashSet<>();
-		reach(this.type, reached);
-		return reached.stream()
-			.map((used) -> mayScan(used) ? file(used).getParent() : file(used))
-			.flatMap((file) -> Stream.of(file, file.getName(0).resolve("src/test/resources")))
-			.distinct()
-			.anyMatch(ThrowingFunction.of(ReleasedTestClass::differs)::apply);
+		return sources().anyMatch((source) -> !Files.exists(Project.resolve(Project.ROOT, source))
+				|| !withoutTags(Build.RELEASED.read(source)).equals(withoutTags(Build.PRESENT.read(source))));
 	}
 
-	private static void reach(JavaClass type, Set<JavaClass> reached) {
-		if (isTestCode(type) && reached.add(type)) {
-			type.getDirectDependenciesFromSelf().forEach((used) -> reach(used.getTargetClass(), reached));
-			withNested(type).forEach((nested) -> reach(nested, reached));
-			if (mayScan(type)) {
-				type.getPackage().getClasses().forEach((scanned) -> reach(scanned, reached));
-			}
-		}
+	private Stream<String> sources() {
+		return this.type.getClassHierarchy()
+			.stream()
+			.filter(ReleasedTestClass::isTestCode)
+			.map((level) -> file(level).getName(0) + "/src/test/java/" + level.getName().replace('.', '/') + ".java");
 	}
 
-	/** An application finds the classes of its package without naming them. */
-	private static boolean mayScan(JavaClass type) {
-		return type.getName().startsWith("com.example.") || hasAnnotation(type.getAnnotations(), SCAN);
-	}
-
-	private static boolean differs(Path path) throws IOException {
-		Path released = Project.resolve(RELEASE, path.toString());
-		Path present = Project.resolve(Project.ROOT, path.toString());
-		if (Files.isDirectory(released) && Files.isDirectory(present)) {
-			try (Stream<Path> before = Files.list(released); Stream<Path> now = Files.list(present)) {
-				return Stream.concat(before, now)
-					.map((entry) -> path.resolve(entry.getFileName()))
-					// The resources of an example are compared with its package.
-					.filter((entry) -> !entry.endsWith("resources/com/example"))
-					.distinct()
-					.anyMatch(ThrowingFunction.of(ReleasedTestClass::differs)::apply);
-			}
-		}
-		return Files.exists(released) != Files.exists(present)
-				|| (Files.exists(released) && Files.mismatch(released, present) >= 0);
+	private static List<String> withoutTags(String source) {
+		return source.lines().filter((line) -> !line.matches(TAG)).toList();
 	}
 
 	private static Stream<JavaClass> withNested(JavaClass type) {
