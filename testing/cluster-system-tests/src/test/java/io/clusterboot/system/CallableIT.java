@@ -99,6 +99,7 @@ class CallableIT {
 	}
 
 	@Test
+	@Tag("long")
 	void aLeaderThatCannotBeDialledIsReportedButALostMachineIsNot() {
 		try (Network network = Network.create(3)) {
 			List<Host> hosts = IntStream.range(0, 3).mapToObj(network::host).toList();

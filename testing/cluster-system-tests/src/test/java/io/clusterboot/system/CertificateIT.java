@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Replaces the certificates of three running nodes.
  */
-@Tag("slow")
+@Tag("long")
 class CertificateIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * route to it. Both databases are on one server.
  */
 @Tag("network")
-@Tag("slow")
+@Tag("long")
 class CopiedDatabaseIT {
 
 	@Test

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests applications whose seed nodes are lighthouses.
  */
-@Tag("slow")
+@Tag("long")
 class LighthouseIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -82,6 +82,7 @@ class OrdinaryEventsIT {
 
 	@Test
 	@Tag("network")
+	@Tag("long")
 	void aNodeThatRestartsWhileItIsCutOffServesWithoutALeader() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("cut-off", 3)) {
 			IntStream.range(0, 3).forEach((index) -> fleet.node(index).on(network.host(index)));
@@ -111,6 +112,7 @@ class OrdinaryEventsIT {
 	}
 
 	@Test
+	@Tag("long")
 	void anotherNumberOfObserversIsInForceOnceAllNodesHaveIt() {
 		int observers = 7;
 		try (Fleet fleet = fleet("observers", 3)) {

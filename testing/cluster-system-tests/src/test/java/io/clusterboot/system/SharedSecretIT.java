@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the packaged lighthouse, sample and clusterctl in the middle of a rotation of the
  * secret, which each of them gets in another way.
  */
-@Tag("slow")
+@Tag("long")
 class SharedSecretIT {
 
 	private static final String OLD = "h1dden-0123456789abcdef0123456789";

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests a timeout factor, which the clusters of {@link HistoryIT} do not have. */
-@Tag("slow")
+@Tag("long")
 class TimeoutFactorIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);
