@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The timeout of an attempt is the time that it waits for another holder. However short
  * it is, the attempt waits up to 1 s for the answer of the leader. While a Spring Boot
- * application starts, it waits up to 15 s for the first leader, times the higher of
- * {@code clusterboot.timeout-factor} and {@code clusterboot.former-timeout-factor}. An
- * attempt that cannot succeed in its time, because the lease of a former leader lasts
- * longer, ends after 0.1 s.
+ * application starts, it waits up to 15 s for the first leader. In the primary group, the
+ * higher of {@code clusterboot.timeout-factor} and
+ * {@code clusterboot.former-timeout-factor} multiplies that time. An attempt that cannot
+ * succeed in its time, because the lease of a former leader lasts longer, ends after 0.1
+ * s.
  */
 public interface ClusterLocks {
 
