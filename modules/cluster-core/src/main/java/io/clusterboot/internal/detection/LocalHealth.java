@@ -21,10 +21,9 @@ public final class LocalHealth {
 
 	/**
 	 * Raises the score after an event that speaks against the observer itself.
-	 * @param weight the increase, positive
 	 */
-	public void worsen(int weight) {
-		this.score = Math.min(WORST, this.score + weight);
+	public void worsen() {
+		this.score = Math.min(WORST, this.score + 1);
 	}
 
 	/** Lowers the score after a quiet period. */

@@ -51,7 +51,7 @@ final class LocalHealthMonitor {
 		if (this.settings.localHealth() && now - this.unansweredAt >= interval()) {
 			this.unansweredAt = now;
 			this.changedAt = now;
-			this.health.worsen(1);
+			this.health.worsen();
 		}
 	}
 

@@ -22,7 +22,7 @@ class LocalHealthTests {
 	void theScoreStaysBetweenZeroAndWorst() {
 		this.health.improve();
 		assertThat(this.health.score()).isZero();
-		this.health.worsen(20);
+		worsen(20);
 		assertThat(this.health.score()).isEqualTo(LocalHealth.WORST);
 		for (int i = 0; i < 8; i++) {
 			this.health.improve();
@@ -32,9 +32,9 @@ class LocalHealthTests {
 
 	@Test
 	void aNodeWithAScoreOfFourStartsNoAccusation() {
-		this.health.worsen(3);
+		worsen(3);
 		assertThat(this.health.mayStartAccusation()).isTrue();
-		this.health.worsen(1);
+		worsen(1);
 		assertThat(this.health.mayStartAccusation()).isFalse();
 		this.health.improve();
 		assertThat(this.health.mayStartAccusation()).isTrue();
@@ -42,10 +42,16 @@ class LocalHealthTests {
 
 	@Test
 	void theScoreStretchesTimeoutsUpToThreefold() {
-		this.health.worsen(4);
+		worsen(4);
 		assertThat(this.health.stretch(3000)).isEqualTo(6000);
-		this.health.worsen(4);
+		worsen(4);
 		assertThat(this.health.stretch(3000)).isEqualTo(9000);
+	}
+
+	private void worsen(int times) {
+		for (int i = 0; i < times; i++) {
+			this.health.worsen();
+		}
 	}
 
 }
