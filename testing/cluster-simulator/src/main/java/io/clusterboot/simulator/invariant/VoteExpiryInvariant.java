@@ -34,7 +34,7 @@ final class VoteExpiryInvariant implements SimulationListener {
 	static List<NodeAddress> expiredVotes(Tables before, Tables after) {
 		GroupState from = before.members().group();
 		GroupState to = after.members().group();
-		if (from == to || to.formerVoters() != null) {
+		if (from.equals(to) || to.formerVoters() != null) {
 			return List.of();
 		}
 		return from.voters().addresses().stream().filter((voter) -> !to.voters().addresses().contains(voter)).toList();
