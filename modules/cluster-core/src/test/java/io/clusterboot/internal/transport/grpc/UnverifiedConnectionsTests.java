@@ -43,15 +43,19 @@ class UnverifiedConnectionsTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			# connection     | begins TLS | others | seconds
-			silent           | false      | 0      | 5
-			slow             | true       | 0      | 30
-			slow in a flood  | true       | 128    | 5
+			# connection     | begins TLS | others | factor | seconds
+			silent           | false      | 0      | 1      | 5
+			slow             | true       | 0      | 1      | 30
+			slow in a flood  | true       | 128    | 1      | 5
+			silent           | false      | 0      | 4      | 20
+			slow             | true       | 0      | 4      | 120
+			slow in a flood  | true       | 128    | 4      | 5
 			""")
-	void slowHandshakeGetsMoreTimeWhileThereIsRoom(String what, boolean beginsTls, int others, int seconds) {
+	void slowHandshakeGetsMoreTimeWhileThereIsRoom(String what, boolean beginsTls, int others, int factor,
+			int seconds) {
 		UnverifiedConnections connections = new UnverifiedConnections(
 				new ReloadableTls(TlsMaterial.of(new QuickKeys().accepting())), new Notices(), new NodeMonitors(),
-				Timings::usual);
+				() -> Timings.withFactor(factor));
 		for (int i = 0; i < others; i++) {
 			connect(connections, 2 + i);
 		}
@@ -62,7 +66,7 @@ class UnverifiedConnectionsTests {
 			connection.writeInbound(Unpooled.wrappedBuffer(new byte[] { 0x16 }));
 		}
 		int waited = 0;
-		while (connection.isOpen() && waited < 60) {
+		while (connection.isOpen() && waited <= seconds) {
 			connection.advanceTimeBy(1, TimeUnit.SECONDS);
 			connection.runPendingTasks();
 			waited++;
