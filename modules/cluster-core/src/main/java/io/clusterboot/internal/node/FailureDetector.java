@@ -205,8 +205,9 @@ final class FailureDetector {
 	void onRowsChanged(@Nullable Link source, long now) {
 		this.rowsChangedAt = now;
 		this.isDueKnown = false;
+		boolean missesSeveral = this.membership.tables().row(this.membership.self).subjects().size() > 1;
 		this.subjects.forEach((id, subject) -> {
-			subject.reported = this.lateAnswers.any() && accusers(id) > 1;
+			subject.reported = this.lateAnswers.any() && (missesSeveral || accusers(id) > 1);
 			if (source == null || !source.peer.equals(id)) {
 				subject.onAsked(now);
 			}

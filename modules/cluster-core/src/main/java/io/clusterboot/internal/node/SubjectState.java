@@ -69,7 +69,8 @@ final class SubjectState {
 	boolean orphaned;
 
 	/**
-	 * Whether there are late answers that excuse nothing, as several observers accuse it.
+	 * Whether there are late answers that excuse nothing, as several observers accuse it
+	 * or this node reports several subjects.
 	 */
 	boolean reported;
 
