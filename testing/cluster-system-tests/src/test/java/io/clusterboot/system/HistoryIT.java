@@ -2,7 +2,9 @@ package io.clusterboot.system;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -26,7 +28,7 @@ class HistoryIT {
 	@Test
 	@Tag("slow")
 	void eachPromiseHoldsUnderEachFault() {
-		inEachTopology("history", (deployment, promises) -> {
+		inEachTopology("history", EnumSet.of(Topology.SEEDS), (deployment, promises) -> {
 			FixedFaults faults = new FixedFaults(deployment, promises);
 			faults.cut(deployment.leadingReplica());
 			faults.freeze(deployment.owner(Workload.REMINDERS));
@@ -49,7 +51,7 @@ class HistoryIT {
 		Duration length = Duration.ofSeconds(Integer.getInteger("history.seconds", 60));
 		assertThat(length).as("history.seconds").isPositive();
 		System.out.printf("Repeat these faults with -Dhistory.seed=%d%n", seed);
-		inEachTopology("random-" + seed, (deployment, promises) -> {
+		inEachTopology("random-" + seed, EnumSet.allOf(Topology.class), (deployment, promises) -> {
 			Nemesis nemesis = new Nemesis(deployment, promises, seed);
 			Instant end = Instant.now().plus(length);
 			while (Instant.now().isBefore(end)) {
@@ -64,14 +66,17 @@ class HistoryIT {
 	/**
 	 * One after the other, because the compilers of six replicas starve one that restarts
 	 * on two cores.
+	 * @param optimized the topologies whose replicas have the usual compilers
 	 */
-	private static void inEachTopology(String name, BiConsumer<Deployment, Promises> faults) {
+	private static void inEachTopology(String name, Set<Topology> optimized, BiConsumer<Deployment, Promises> faults) {
 		Assertions.assertAll(Stream.of(System.getProperty("history.topology", "seeds,database").split(",", -1))
 			.map((topology) -> Topology.valueOf(topology.toUpperCase(Locale.ROOT)))
 			.<Executable>map((topology) -> () -> {
 				try (Deployment deployment = new Deployment(name, topology, Integer.getInteger("history.replicas", 3),
 						1)) {
-					deployment.nodes().forEach(ClusterProcess::withUsualCompilers);
+					if (optimized.contains(topology)) {
+						deployment.nodes().forEach(ClusterProcess::withUsualCompilers);
+					}
 					BlockedListener.prepare(deployment.members());
 					Promises promises = new Promises(deployment);
 					faults.accept(deployment, promises);
