@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the guide "Several applications in one cluster" as processes under load. The logs
  * of the workers show which messages have arrived.
  */
-@Tag("slow")
+@Tag("long")
 class SeveralApplicationsIT {
 
 	private static final String PACKED = "Packed parcel ";
