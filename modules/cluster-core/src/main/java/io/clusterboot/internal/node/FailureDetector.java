@@ -207,7 +207,7 @@ final class FailureDetector {
 		this.isDueKnown = false;
 		boolean missesSeveral = this.membership.tables().row(this.membership.self).subjects().size() > 1;
 		this.subjects.forEach((id, subject) -> {
-			subject.reported = this.lateAnswers.any() && (missesSeveral || accusers(id) > 1);
+			subject.ignoresLateAnswers = this.lateAnswers.any() && (missesSeveral || accusers(id) > 1);
 			if (source == null || !source.peer.equals(id)) {
 				subject.onAsked(now);
 			}

@@ -72,7 +72,7 @@ final class SubjectState {
 	 * Whether there are late answers that excuse nothing, as several observers accuse it
 	 * or this node reports several subjects.
 	 */
-	boolean reported;
+	boolean ignoresLateAnswers;
 
 	long nextProbeAt;
 
@@ -191,7 +191,8 @@ final class SubjectState {
 			return this.phi.suspicionAt(pause);
 		}
 		long wait = Math.max(pause, this.interval);
-		return owesAnswer() ? this.askedAt + (this.reported ? wait : this.lateAnswers.extend(wait)) : Long.MAX_VALUE;
+		return owesAnswer() ? this.askedAt + (this.ignoresLateAnswers ? wait : this.lateAnswers.extend(wait))
+				: Long.MAX_VALUE;
 	}
 
 	boolean isAccused() {
