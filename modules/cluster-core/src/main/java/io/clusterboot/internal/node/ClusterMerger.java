@@ -304,7 +304,7 @@ final class ClusterMerger {
 	/** A node that is slow pauses the search, as this node may be the slow one. */
 	private void onNoAnswer(NodeAddress other, Disconnect reason) {
 		this.underWay.remove(other);
-		if (reason == Disconnect.SLOW) {
+		if (reason.mayBeSlow()) {
 			this.contactPoints.clear();
 		}
 		else if (this.overdue.remove(other) && !this.membership.isLeaving()) {

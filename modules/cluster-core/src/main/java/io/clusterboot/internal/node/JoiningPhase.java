@@ -205,7 +205,7 @@ final class JoiningPhase {
 				Bootstrap bootstrap = JoiningPhase.this.bootstrap;
 				perform(switch (reason) {
 					case OTHER_SECRET -> bootstrap.onOtherSecret(seed, detail, now);
-					case SLOW -> bootstrap.onSlow(seed, detail, now);
+					case SLOW, MUTE -> bootstrap.onSlow(seed, detail, now);
 					default -> bootstrap.onFailure(seed, detail, now);
 				}, now);
 			}
@@ -227,7 +227,7 @@ final class JoiningPhase {
 			@Override
 			public void onFailure(Disconnect reason, String detail, long now) {
 				Bootstrap bootstrap = JoiningPhase.this.bootstrap;
-				perform((reason == Disconnect.SLOW) ? bootstrap.onSlowJoin(contact, detail, now)
+				perform(reason.mayBeSlow() ? bootstrap.onSlowJoin(contact, detail, now)
 						: bootstrap.onJoinUnanswered(contact, detail, now), now);
 			}
 

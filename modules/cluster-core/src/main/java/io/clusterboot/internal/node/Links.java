@@ -226,7 +226,7 @@ final class Links implements Peers {
 			case CLOSED -> REOPEN_PAUSE_MS;
 			case RESET -> QUICK_REDIAL_MS;
 			// the time spent connecting is part of the pause
-			case UNREACHABLE, SLOW -> Math.max(QUICK_REDIAL_MS, ended.createdAt + REDIAL_PAUSE_MS - now);
+			case UNREACHABLE, SLOW, MUTE -> Math.max(QUICK_REDIAL_MS, ended.createdAt + REDIAL_PAUSE_MS - now);
 			case REFUSED -> REDIAL_PAUSE_MS * Math.max(1, countUnlinked() / REDIALS_PER_PAUSE);
 			case PROTOCOL, SECURITY, OTHER_SECRET -> REDIAL_PAUSE_MS;
 		};

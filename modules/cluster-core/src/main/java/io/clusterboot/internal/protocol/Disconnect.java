@@ -37,6 +37,17 @@ public enum Disconnect {
 	 * works, and one of the processes is busy or frozen. Only calls tell this apart from
 	 * {@link #UNREACHABLE}.
 	 */
-	SLOW
+	SLOW,
+
+	/**
+	 * Like {@link #SLOW}, but not one byte has arrived in the time of a handshake. So it
+	 * may only be a proxy that has accepted the connection.
+	 */
+	MUTE;
+
+	/** Returns whether a call has timed out on a connection that was accepted. */
+	public boolean mayBeSlow() {
+		return this == SLOW || this == MUTE;
+	}
 
 }

@@ -15,7 +15,7 @@ final class JoinRule {
 		return node.origin() != Origin.EXCUSED && switch (node.answer()) {
 			case STARTING, MEMBER -> true;
 			// A frozen process also accepts connections, but its row or its lease stops.
-			case SLOW -> view.readsRows() ? node.has(Mention.RENEWED) : !node.has(Mention.IN_LEASE);
+			case SLOW, MUTE -> view.readsRows() ? node.has(Mention.RENEWED) : !node.has(Mention.IN_LEASE);
 			// A row outlasts a crash.
 			case NONE, NOT_YET, SILENT -> node.has(Mention.RENEWED) && node.has(Mention.AFTER_LEASE);
 			case FOREIGN, DISTRUSTS, REFUSES, GIVES_UP -> false;

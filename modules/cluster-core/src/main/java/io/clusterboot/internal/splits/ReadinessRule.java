@@ -24,7 +24,7 @@ final class ReadinessRule {
 			return true;
 		}
 		boolean onTheWay = node.answer() == Answer.MEMBER || node.answer() == Answer.NOT_YET
-				|| node.answer() == Answer.SLOW;
+				|| node.answer().mayBeSlow();
 		// A proxy also accepts for a node that starts only when this one is ready.
 		long limitMs = node.hasShownLife() ? view.times().startMs() : view.times().answersMs();
 		return onTheWay && node.origin() != Origin.EXCUSED && view.age(node.quietSince()) < limitMs;
@@ -41,7 +41,7 @@ final class ReadinessRule {
 			case DISTRUSTS -> writes || !node.has(Mention.ROW);
 			// The first call may still show another secret.
 			case NONE -> writes || view.age(node.since()) < view.times().callMs();
-			case MEMBER, NOT_YET, SLOW, FOREIGN, SILENT, REFUSES, GIVES_UP -> writes;
+			case MEMBER, NOT_YET, SLOW, MUTE, FOREIGN, SILENT, REFUSES, GIVES_UP -> writes;
 		};
 	}
 

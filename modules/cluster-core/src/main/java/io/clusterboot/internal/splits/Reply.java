@@ -29,10 +29,11 @@ record Reply(Answer answer, String detail) {
 
 	/** Returns the result of a call that has failed after this one. */
 	Reply then(Disconnect reason, String detail) {
-		boolean held = this.answer == Answer.SLOW || this.answer == Answer.SILENT;
+		boolean held = this.answer.mayBeSlow() || this.answer == Answer.SILENT;
 		Answer answer = switch (reason) {
 			case OTHER_SECRET -> Answer.DISTRUSTS;
 			case SLOW -> Answer.SLOW;
+			case MUTE -> Answer.MUTE;
 			case UNREACHABLE -> Answer.SILENT;
 			case REFUSED -> Answer.REFUSES;
 			// These may come from a sidecar in front of a process that does not run.
@@ -58,6 +59,9 @@ record Reply(Answer answer, String detail) {
 		/** It accepts connections, but does not answer in time. */
 		SLOW,
 
+		/** It accepts connections, but has sent nothing in the time of a handshake. */
+		MUTE,
+
 		/** A connection breaks after a timeout, as when a proxy gives up. */
 		GIVES_UP,
 
@@ -75,7 +79,11 @@ record Reply(Answer answer, String detail) {
 
 		/** Whether a connection was accepted, which proves neither life nor an end. */
 		boolean onlyAccepts() {
-			return this == SLOW || this == GIVES_UP;
+			return mayBeSlow() || this == GIVES_UP;
+		}
+
+		boolean mayBeSlow() {
+			return this == SLOW || this == MUTE;
 		}
 
 		boolean answers() {

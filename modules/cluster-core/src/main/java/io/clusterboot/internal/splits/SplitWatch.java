@@ -166,7 +166,8 @@ public final class SplitWatch {
 	synchronized void onFailure(NodeAddress address, Input.CallFailed failure) {
 		// A process that is later than its timeout learns nothing from that timeout.
 		if (failure.reason() != Disconnect.UNREACHABLE || !isLate()) {
-			this.outsiders.onFailure(address, failure.reason(), failure.detail(), update());
+			Disconnect reason = (failure.reason() == Disconnect.MUTE && isLate()) ? Disconnect.SLOW : failure.reason();
+			this.outsiders.onFailure(address, reason, failure.detail(), update());
 			this.wholeView = NO_VIEW;
 		}
 	}

@@ -48,6 +48,12 @@ class AlarmRuleTests {
 			EXCUSED  | 200   |       | SLOW      | VOTER            |            | false
 			NEW      | 200   |       | SILENT    | LISTED           |            | false
 			# an accepted connection is no answer
+			LOST     | 10    |       | MUTE      | VOTER            | calls      | true
+			LOST     | 9     |       | MUTE      | VOTER            |            | false
+			LOST     | 30    | 21 1  | MUTE      | ROW              | rows       | false
+			RETURNED | 30    | 30 9  | MUTE      | VOTER            |            | false
+			NEW      | 30    |       | MUTE      | VOTER            |            | false
+			NEW      | 30    | 21 1  | MUTE      | ROW SPLIT        | rows       | true
 			LOST     | 30    |       | SLOW      | VOTER SPLIT      |            | true
 			NEW      | 30    | 21 1  | SLOW      | ROW SPLIT        | rows       | true
 			LOST     | 30    |       | GIVES_UP  | LISTED SPLIT     |            | true

@@ -70,6 +70,18 @@ class SplitWatchTests {
 			.doesNotContain("firewall");
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aLostMemberThatIsMuteIsASplitUnlessThisProcessIsLate(boolean late) {
+		this.watch.start(true);
+		isAloneWith(Member.builder(new NodeId(OTHER, 1)).build());
+		leadWithVoters();
+		this.watch.onLookup(List.of(OTHER), null, 0, true);
+		this.lateness.add(late ? 2000 : 0, this.clock.addAndGet(10_000));
+		this.watch.onFailure(OTHER, new Input.CallFailed(1, Disconnect.MUTE, "mute"));
+		assertThat(this.watch.problems()).hasSize(late ? 0 : 1).allMatch((split) -> split.message().contains("proxy"));
+	}
+
 	@Test
 	void aNodeIsNotReadyWhileItWaitsForALeaseWhoseHolderIsLate() {
 		this.watch.start(true);
@@ -95,7 +107,9 @@ class SplitWatchTests {
 		this.clock.set(60_000);
 		this.watch.onFailure(OTHER, new Input.CallFailed(1, Disconnect.SLOW, "slow"));
 		assertThat(this.watch.notReadyBecause()).isPresent();
-		this.watch.onFailure(OTHER, new Input.CallFailed(2, Disconnect.REFUSED, "refused"));
+		this.watch.onFailure(OTHER, new Input.CallFailed(2, Disconnect.MUTE, "mute"));
+		assertThat(this.watch.notReadyBecause()).isPresent();
+		this.watch.onFailure(OTHER, new Input.CallFailed(3, Disconnect.REFUSED, "refused"));
 		assertThat(this.watch.notReadyBecause()).as("the member has crashed").isEmpty();
 	}
 

@@ -118,6 +118,9 @@ class TimingPropertyTests {
 		OutsiderTimes times = node.timing().outsiders();
 
 		assertRising(times.callMs(), node.suspicion(), times.meetMs(), times.startMs(), times.doubtMs());
+		// the old connection is given up, and the next one proves to be mute
+		assertRising(node.timing().of(PeerWait.NEWS) + node.timing().of(PeerWait.HANDSHAKE)
+				+ node.timing().of(PeerWait.CALL), times.meetMs());
 		assertRising(times.callMs(), times.holderMs(), times.answersMs(), times.formationMs(), times.startMs());
 	}
 

@@ -86,7 +86,8 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 	/** The text of gRPC for a timeout lists its internals, and differs each time. */
 	private void onTimeout() {
 		if (this.connection.showsLife()) {
-			fail(Disconnect.SLOW, "accepts connections, but has not answered in time");
+			fail(this.connection.isMute() ? Disconnect.MUTE : Disconnect.SLOW,
+					"accepts connections, but has not answered in time");
 		}
 		else {
 			fail(Disconnect.UNREACHABLE, "timed out");

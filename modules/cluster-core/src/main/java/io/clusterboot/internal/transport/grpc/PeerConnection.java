@@ -337,6 +337,11 @@ final class PeerConnection {
 				.toNanos(PeerConnection.this.factory.timing().of(RECENT));
 		}
 
+		/** Returns whether not one byte has arrived in the time of a handshake. */
+		boolean isMute() {
+			return isMuteAfter(PeerConnection.this.factory.timing().of(PeerWait.HANDSHAKE));
+		}
+
 		/** Returns how many bytes have arrived, also of an incomplete message. */
 		long receivedBytes() {
 			return this.receivedBytes.get();

@@ -24,6 +24,7 @@ import io.clusterboot.internal.state.Digest;
 import io.clusterboot.internal.state.Fingerprint;
 import io.clusterboot.internal.state.NodeData;
 import io.clusterboot.internal.state.SeenSet;
+import io.clusterboot.internal.time.PeerWait;
 import io.clusterboot.testsupport.Patience;
 import io.grpc.Context;
 import org.junit.jupiter.api.AfterEach;
@@ -233,13 +234,15 @@ class GrpcTransportTests {
 
 	@Test
 	@Tag("slow")
-	void aProcessThatAcceptsButNeverAnswersIsSlowAndThenUnreachable() throws IOException {
+	void aProcessThatAcceptsButNeverAnswersIsSlowThenMuteAndThenUnreachable() throws IOException {
 		try (ServerSocket stopped = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			NodeAddress address = new NodeAddress("127.0.0.1", stopped.getLocalPort());
 			this.first.dial(address);
 			this.first.call(address, this.first.join(), 500);
 			assertThat(this.first.next(Input.CallFailed.class).reason()).isEqualTo(Disconnect.SLOW);
 			this.first.call(address, this.first.join(), GrpcLink.OPEN_TIMEOUT.baseMs());
+			this.first.call(address, this.first.join(), PeerWait.HANDSHAKE.baseMs());
+			assertThat(this.first.next(Input.CallFailed.class).reason()).isEqualTo(Disconnect.MUTE);
 			assertThat(this.first.next(Input.LinkClosed.class).reason()).isEqualTo(Disconnect.UNREACHABLE);
 			assertThat(this.first.next(Input.CallFailed.class).reason()).isEqualTo(Disconnect.UNREACHABLE);
 		}
