@@ -75,6 +75,7 @@ class SplitWatchTests {
 	void aLostMemberThatIsMuteIsASplitUnlessThisProcessIsLate(boolean late) {
 		this.watch.start(true);
 		isAloneWith(Member.builder(new NodeId(OTHER, 1)).build());
+		assertThat(this.watch.isWhole()).isTrue();
 		leadWithVoters();
 		this.watch.onLookup(List.of(OTHER), null, 0, true);
 		this.lateness.add(late ? 2000 : 0, this.clock.addAndGet(10_000));
