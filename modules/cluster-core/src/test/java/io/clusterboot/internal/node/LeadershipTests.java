@@ -92,6 +92,20 @@ class LeadershipTests {
 	}
 
 	@Test
+	void onlyVotesAndNoLatenessMakeAGroupPrimaryAgain() {
+		VotedMember member = new VotedMember(SETTINGS, Some.group(3, 1, 2, 3), Some.member(1, MemberStatus.UP),
+				Some.member(2, MemberStatus.UP));
+		member.settle(0);
+		member.settle(5000);
+		assertThat(member.leadership.notPrimarySince()).isEqualTo(5000);
+		member.membership.timing.lateness().add(1500, 6000);
+		member.settle(6000);
+		assertThat(member.leadership.notPrimarySince()).isEqualTo(5000);
+		member.votedBy(2).settle(7000);
+		assertThat(member.leadership.primarySince()).isEqualTo(7000);
+	}
+
+	@Test
 	void inAGroupThatIsNotPrimaryNewcomersBecomeWeaklyUpAndNoMemberIsRemoved() {
 		VotedMember member = new VotedMember(SETTINGS, Some.group(1, 1, 2, 3), Some.member(1, MemberStatus.UP),
 				Some.member(4, MemberStatus.JOINING), Some.member(5, MemberStatus.DOWN),
