@@ -111,7 +111,7 @@ final class SinglePrimaryInvariant implements SimulationListener {
 		}
 		return seedNodes.stream()
 			.map((seed) -> node.cluster().node(SimulatedCluster.indexOf(seed)))
-			.anyMatch((seed) -> seed.isRunning() && !seed.isPaused());
+			.anyMatch(SimulatedNode::isRunning);
 	}
 
 	@Override
