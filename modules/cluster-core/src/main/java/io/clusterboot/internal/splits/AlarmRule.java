@@ -64,10 +64,12 @@ final class AlarmRule {
 					|| view.rowsReadAt() - node.signs().last() > view.times().missedRenewalMs();
 		}
 		// If a firewall refuses in its name, the side without a leader raises the alarm.
+		// The sidecar of a crashed process is mute before it gives up.
 		Member member = node.past().member();
 		boolean lighthouse = member != null && member.hasRole(SplitWatch.LIGHTHOUSE_ROLE);
 		return view.position() == Position.PRIMARY && (!node.has(Mention.VOTER) || lighthouse)
-				&& (node.answer() == Answer.REFUSES || node.answer() == Answer.GIVES_UP);
+				&& (node.answer() == Answer.REFUSES || node.answer() == Answer.GIVES_UP
+						|| node.answer() == Answer.MUTE);
 	}
 
 	/**

@@ -28,6 +28,8 @@ class AlarmRuleTests {
 			LOST     | 10    |       | NONE      | VOTER            | calls      | false
 			LOST     | 15    | 25    | SILENT    | ROW              |            | true
 			# a crash is more likely
+			LOST     | 10    |       | MUTE      | LISTED           |            | false
+			LOST     | 10    |       | MUTE      | LISTED           | LEADERLESS | true
 			LOST     | 20    | 25    | SILENT    | ROW              | rows       | false
 			LOST     | 30    | 35    | SILENT    | ROW              |            | false
 			LOST     | 200   |       | REFUSES   | LISTED           |            | false

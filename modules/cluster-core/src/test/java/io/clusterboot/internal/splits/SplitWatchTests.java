@@ -76,7 +76,7 @@ class SplitWatchTests {
 		this.watch.start(true);
 		isAloneWith(Member.builder(new NodeId(OTHER, 1)).build());
 		assertThat(this.watch.isWhole()).isTrue();
-		leadWithVoters();
+		leadWithVoters(OTHER);
 		this.watch.onLookup(List.of(OTHER), null, 0, true);
 		this.lateness.add(late ? 2000 : 0, this.clock.addAndGet(10_000));
 		this.watch.onFailure(OTHER, new Input.CallFailed(1, Disconnect.MUTE, "mute"));
