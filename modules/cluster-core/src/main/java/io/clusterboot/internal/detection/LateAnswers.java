@@ -29,9 +29,9 @@ public final class LateAnswers {
 		return this.longest > 0;
 	}
 
-	/** Adds twice the longest delay to a wait, which at most triples. */
+	/** Adds twice the longest delay to a wait, which at most doubles. */
 	public long extend(long millis) {
-		return millis + 2 * Math.min(millis, this.longest);
+		return millis + Math.min(millis, 2 * this.longest);
 	}
 
 }

@@ -143,6 +143,16 @@ class FailureDetectorPaceTests {
 	}
 
 	@Test
+	void aLateAnswerAtMostDoublesTheWait() {
+		answerAnAlertAfter(2500);
+
+		alertWithoutAnswer();
+		runFor(6400);
+
+		assertThat(row().subjects()).containsOnlyKeys(PASSIVE);
+	}
+
+	@Test
 	void aLateAnswerIsForgottenAfterAMinuteOfPromptOnes() {
 		answerAnAlertAfter(1500);
 		runFor(75_000);
