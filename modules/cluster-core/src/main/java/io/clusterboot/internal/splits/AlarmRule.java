@@ -11,7 +11,8 @@ import io.clusterboot.internal.time.OutsiderTimes;
  * The rule for when a node that {@link CacheRule#mayRun may run} makes a split: it runs,
  * and the two nodes cannot meet. A node that starts, answers or accepts connections is
  * merely slow, until it has been outside for longer than a start takes. That does not
- * hold for a lost member from which not one byte arrives.
+ * hold for a lost member from which not one byte arrives, unless its row would show that
+ * it runs, or a crash is more likely.
  * <p>
  * A split ends with an answer, with evidence that the process has ended, or when the node
  * no longer counts.
@@ -47,9 +48,9 @@ final class AlarmRule {
 		}
 		// Without a row, a member that is cut off cannot prove that it runs.
 		boolean presumed = node.isLost() && !(node.hadRow() && view.readsRows());
-		boolean unheard = (node.answer() == Answer.NONE && !view.awaitsCalls())
+		boolean sendsNothing = (node.answer() == Answer.NONE && !view.awaitsCalls())
 				|| (node.answer() == Answer.MUTE && node.origin() == Origin.LOST);
-		boolean apart = node.answer().keepsApart() ? proven || presumed : presumed && unheard;
+		boolean apart = node.answer().keepsApart() ? proven || presumed : presumed && sendsNothing;
 		return apart && view.age(node.since()) >= times.meetMs();
 	}
 

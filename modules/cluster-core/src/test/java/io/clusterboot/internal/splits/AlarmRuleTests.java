@@ -36,6 +36,7 @@ class AlarmRuleTests {
 			LOST     | 10    |       | REFUSES   | LISTED           | LEADERLESS | true
 			LOST     | 10    |       | REFUSES   | VOTER            |            | true
 			LOST     | 10    |       | REFUSES   | VOTER lighthouse |            | false
+			LOST     | 10    |       | MUTE      | VOTER lighthouse |            | false
 			# a node is slow for as long as a start takes
 			LOST     | 119   |       | SLOW      | VOTER            |            | false
 			LOST     | 120   |       | SLOW      | VOTER            |            | true

@@ -23,6 +23,8 @@ class JoinRuleTests {
 			NEW     | SLOW      | LISTED IN_LEASE         |           | false
 			NEW     | SLOW      | ROW RENEWED             | rows      | true
 			NEW     | SLOW      | ROW                     | rows      | false
+			NEW     | MUTE      | LISTED                  |           | true
+			NEW     | MUTE      | ROW                     | rows      | false
 			# a row, unless it may be the last one before a crash
 			NEW     | NONE      | ROW RENEWED AFTER_LEASE | rows      | true
 			NEW     | SILENT    | ROW RENEWED AFTER_LEASE | rows      | true
