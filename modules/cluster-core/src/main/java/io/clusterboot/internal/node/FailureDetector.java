@@ -60,6 +60,13 @@ final class FailureDetector {
 	private static final PeerWait DISPUTED_TIMEOUT = PeerWait.PROBE;
 
 	/**
+	 * How long pauses of this node may keep it from confirming what others report.
+	 * Without a limit, an observer that keeps stalling would keep a frozen member
+	 * reachable.
+	 */
+	private static final PeerWait DISPUTE_LIMIT = PeerWait.AGREEMENT;
+
+	/**
 	 * How long an orphaned subject has to accept a connection before an inquiry starts.
 	 */
 	private static final PeerWait ORPHANED_TIMEOUT = PeerWait.INQUIRY;
@@ -355,6 +362,9 @@ final class FailureDetector {
 	/** Probes members that the observers disagree about. */
 	void verify(Set<NodeId> disputed, long now) {
 		this.isDueKnown = false;
+		long limit = now + this.membership.timing.onBehalf(DISPUTE_LIMIT);
+		this.subjects.forEach((id, subject) -> subject.confirmAt = disputed.contains(id)
+				? Math.min(subject.confirmAt, limit) : Long.MAX_VALUE);
 		for (NodeId id : disputed) {
 			SubjectState subject = this.subjects.get(id);
 			if (subject != null) {
@@ -563,7 +573,8 @@ final class FailureDetector {
 			earliest = Math.max(subject.unansweredSince, (link != null) ? link.createdAt : 0)
 					+ this.membership.timing.of(DISPUTED_TIMEOUT);
 		}
-		return Math.max(Math.max(earliest, subject.inquireAfter), this.health.quietUntil());
+		earliest = Math.min(Math.max(earliest, this.health.quietUntil()), subject.confirmAt);
+		return Math.max(earliest, subject.inquireAfter);
 	}
 
 	/** Whether the first dial to a new subject has neither succeeded nor failed. */

@@ -88,6 +88,13 @@ final class SubjectState {
 	/** The earliest time of the next inquiry. */
 	long inquireAfter;
 
+	/**
+	 * From when pauses of this node no longer hold up an inquiry, as other observers have
+	 * long accused the subject; MAX_VALUE if they do not, or if it has sent a frame
+	 * since.
+	 */
+	long confirmAt = Long.MAX_VALUE;
+
 	/** How many dials this node has given up since the last frame of the subject. */
 	int repeatedDials;
 
@@ -136,6 +143,7 @@ final class SubjectState {
 		}
 		this.phi.touch(now);
 		this.askedAt = Long.MAX_VALUE;
+		this.confirmAt = Long.MAX_VALUE;
 		this.proof = null;
 		this.orphaned = false;
 		this.hasAnswered = true;
@@ -171,7 +179,7 @@ final class SubjectState {
 		if (owesAnswer()) {
 			this.askedAt = Math.min(now, this.askedAt + pause);
 		}
-		if (this.inquiry != null && refuses() && !stoodStill) {
+		if (this.inquiry != null && ((refuses() && !stoodStill) || now - pause >= this.confirmAt)) {
 			this.inquiry.postpone(pause);
 		}
 		else {

@@ -208,14 +208,60 @@ class FailureDetectorInquiryTests {
 	@Test
 	void aSubjectThatOthersAccuseHasTimeToAnswerEachProbe() {
 		answerProbesFor(2000);
+		letOthersAccuse();
+		answerProbesFor(20_000);
+		assertThat(requests()).isEmpty();
+	}
+
+	@Test
+	void aNodeThatKeepsStallingConfirmsWhatOthersHaveReportedForFiveSeconds() {
+		letOthersAccuse();
+		this.failureDetector.verify(Set.of(SUBJECT), this.now);
+		stall(2);
+		assertThat(requests()).isEmpty();
+		stall(2);
+		assertThat(requests()).hasSize(3);
+		assertThat(evidence()).as("the answers may be waiting").isNull();
+		requests().forEach((request) -> reply(request, Frame.IndirectProbeOutcome.SILENT));
+		assertThat(evidence()).isEqualTo(Evidence.UNREACHABLE);
+	}
+
+	@Test
+	void aNodeThatKeepsStallingConfirmsNothingAboutASubjectThatHasAnswered() {
+		letOthersAccuse();
+		this.failureDetector.verify(Set.of(SUBJECT), this.now);
+		stall(2);
+		this.failureDetector.onFrame(SUBJECT, this.now);
+		stall(10);
+		assertThat(requests()).isEmpty();
+	}
+
+	@Test
+	void aNodeThatKeepsStallingConfirmsNothingAfterTheDisputeHasEnded() {
+		this.failureDetector.verify(Set.of(SUBJECT), this.now);
+		stall(2);
+		this.failureDetector.verify(Set.of(), this.now);
+		stall(10);
+		assertThat(requests()).isEmpty();
+	}
+
+	/** Stands still for 2 s and runs for 0.2 s, a number of times. */
+	private void stall(int times) {
+		for (int i = 0; i < times; i++) {
+			long due = this.now;
+			this.now += 2000;
+			this.failureDetector.onWakeUp(this.now, due);
+			runUntil(this.now + 200);
+		}
+	}
+
+	private void letOthersAccuse() {
 		this.membership.merge(
 				new Delta(List.of(), List.of(), 0,
 						List.of(Some.accuses(Some.node(3), SUBJECT), Some.accuses(Some.node(4), SUBJECT)), List.of()),
 				null);
 		this.membership.judge.judge(this.membership.tables(), this.membership.overlay(), false, this.now);
 		assertThat(this.membership.judge.verdict().unstable()).containsExactly(SUBJECT);
-		answerProbesFor(20_000);
-		assertThat(requests()).isEmpty();
 	}
 
 	/** Answers each probe of the subject after 10 ms. */
