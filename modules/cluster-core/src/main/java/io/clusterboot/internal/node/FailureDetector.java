@@ -61,7 +61,7 @@ final class FailureDetector {
 
 	/**
 	 * How long pauses of this node may keep it from confirming what others report.
-	 * Without a limit, an observer that keeps stalling would keep a frozen member
+	 * Without a limit, an observer that keeps stalling would keep a failed member
 	 * reachable.
 	 */
 	private static final PeerWait DISPUTE_LIMIT = PeerWait.AGREEMENT;
@@ -156,8 +156,11 @@ final class FailureDetector {
 	private void onPause(long pause, long now) {
 		if (pause > 0 && this.settings.localHealth()) {
 			this.isDueKnown = false;
-			this.subjects.values()
-				.forEach((subject) -> subject.excludePause(pause, now < this.health.caughtUpAt(), now));
+			boolean stoodStill = now < this.health.caughtUpAt();
+			for (SubjectState subject : this.subjects.values()) {
+				boolean keepsInquiry = (subject.refuses() && !stoodStill) || now - pause >= confirmAt(subject);
+				subject.excludePause(pause, keepsInquiry, now);
+			}
 			this.membership.notice(Output.Severity.DEBUG, "pause", "This node was paused for " + pause + " ms");
 		}
 	}
@@ -362,9 +365,7 @@ final class FailureDetector {
 	/** Probes members that the observers disagree about. */
 	void verify(Set<NodeId> disputed, long now) {
 		this.isDueKnown = false;
-		long limit = now + this.membership.timing.onBehalf(DISPUTE_LIMIT);
-		this.subjects.forEach((id, subject) -> subject.confirmAt = disputed.contains(id)
-				? Math.min(subject.confirmAt, limit) : Long.MAX_VALUE);
+		this.subjects.forEach((id, subject) -> subject.setDisputed(disputed.contains(id), now));
 		for (NodeId id : disputed) {
 			SubjectState subject = this.subjects.get(id);
 			if (subject != null) {
@@ -552,7 +553,7 @@ final class FailureDetector {
 	/** When the next inquiry about the subject starts. */
 	private long inquiryAt(NodeId id, SubjectState subject) {
 		if (subject.refuses() && subject.canBeAccusedOfMore()) {
-			return Math.max(subject.inquireAfter, this.health.caughtUpAt());
+			return Math.max(subject.inquireAfter, Math.min(this.health.caughtUpAt(), confirmAt(subject)));
 		}
 		if (subject.isAccused()) {
 			// Another inquiry is useful only if it can find stronger evidence.
@@ -573,8 +574,13 @@ final class FailureDetector {
 			earliest = Math.max(subject.unansweredSince, (link != null) ? link.createdAt : 0)
 					+ this.membership.timing.of(DISPUTED_TIMEOUT);
 		}
-		earliest = Math.min(Math.max(earliest, this.health.quietUntil()), subject.confirmAt);
+		earliest = Math.min(Math.max(earliest, this.health.quietUntil()), confirmAt(subject));
 		return Math.max(earliest, subject.inquireAfter);
+	}
+
+	/** From when no pause of this node holds up an inquiry about the subject. */
+	private long confirmAt(SubjectState subject) {
+		return subject.silentInDisputeAt(this.membership.timing.onBehalf(DISPUTE_LIMIT));
 	}
 
 	/** Whether the first dial to a new subject has neither succeeded nor failed. */

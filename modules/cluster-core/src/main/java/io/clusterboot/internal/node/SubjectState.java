@@ -38,6 +38,9 @@ final class SubjectState {
 	/** Since when it has owed any frame; MAX_VALUE if it owes none. */
 	private long askedAt = Long.MAX_VALUE;
 
+	/** The same, but pauses of this node do not move it. */
+	private long firstAskedAt = Long.MAX_VALUE;
+
 	/** When either side last sent a probe, which compares the digests. */
 	long probedAt = NEVER;
 
@@ -88,12 +91,8 @@ final class SubjectState {
 	/** The earliest time of the next inquiry. */
 	long inquireAfter;
 
-	/**
-	 * From when pauses of this node no longer hold up an inquiry, as other observers have
-	 * long accused the subject; MAX_VALUE if they do not, or if it has sent a frame
-	 * since.
-	 */
-	long confirmAt = Long.MAX_VALUE;
+	/** Since when its observers have disagreed about it; MAX_VALUE if they do not. */
+	private long disputedSince = Long.MAX_VALUE;
 
 	/** How many dials this node has given up since the last frame of the subject. */
 	int repeatedDials;
@@ -126,6 +125,17 @@ final class SubjectState {
 	/** This node has sent a frame that the subject answers, or has no link for it. */
 	void onAsked(long now) {
 		this.askedAt = Math.min(this.askedAt, now);
+		this.firstAskedAt = Math.min(this.firstAskedAt, now);
+	}
+
+	void setDisputed(boolean disputed, long now) {
+		this.disputedSince = disputed ? Math.min(this.disputedSince, now) : Long.MAX_VALUE;
+	}
+
+	/** When it has owed an answer for a time during a dispute; MAX_VALUE for never. */
+	long silentInDisputeAt(long millis) {
+		long since = Math.max(this.disputedSince, this.firstAskedAt);
+		return (since != Long.MAX_VALUE) ? since + millis : since;
 	}
 
 	boolean owesAnswer() {
@@ -143,7 +153,7 @@ final class SubjectState {
 		}
 		this.phi.touch(now);
 		this.askedAt = Long.MAX_VALUE;
-		this.confirmAt = Long.MAX_VALUE;
+		this.firstAskedAt = Long.MAX_VALUE;
 		this.proof = null;
 		this.orphaned = false;
 		this.hasAnswered = true;
@@ -172,14 +182,14 @@ final class SubjectState {
 
 	/**
 	 * A pause of this node is no silence of the subject.
-	 * @param stoodStill whether the node has not run at all for a heartbeat interval
+	 * @param keepsInquiry whether a running inquiry is postponed instead of dropped
 	 */
-	void excludePause(long pause, boolean stoodStill, long now) {
+	void excludePause(long pause, boolean keepsInquiry, long now) {
 		this.phi.excludePause(pause, now);
 		if (owesAnswer()) {
 			this.askedAt = Math.min(now, this.askedAt + pause);
 		}
-		if (this.inquiry != null && ((refuses() && !stoodStill) || now - pause >= this.confirmAt)) {
+		if (this.inquiry != null && keepsInquiry) {
 			this.inquiry.postpone(pause);
 		}
 		else {

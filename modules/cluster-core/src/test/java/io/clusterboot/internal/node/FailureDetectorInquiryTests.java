@@ -227,13 +227,25 @@ class FailureDetectorInquiryTests {
 	}
 
 	@Test
-	void aNodeThatKeepsStallingConfirmsNothingAboutASubjectThatHasAnswered() {
+	void aNodeThatKeepsStallingWaitsAnewAfterEachFrameOfTheSubject() {
 		letOthersAccuse();
 		this.failureDetector.verify(Set.of(SUBJECT), this.now);
 		stall(2);
 		this.failureDetector.onFrame(SUBJECT, this.now);
-		stall(10);
+		stall(3);
 		assertThat(requests()).isEmpty();
+		stall(1);
+		assertThat(requests()).hasSize(3);
+	}
+
+	@Test
+	void aNodeThatKeepsStallingConfirmsACrash() {
+		letOthersAccuse();
+		this.failureDetector.verify(Set.of(SUBJECT), this.now);
+		this.failureDetector.onProof(SUBJECT, Evidence.CRASHED, this.now);
+		stall(3);
+		requests().forEach((request) -> reply(request, Frame.IndirectProbeOutcome.REFUSED));
+		assertThat(evidence()).isEqualTo(Evidence.CRASHED);
 	}
 
 	@Test
