@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +52,12 @@ class PauseIT {
 		if (fleet != null) {
 			fleet.close();
 		}
+	}
+
+	/** A test that fails must not leave a frozen node to the next one. */
+	@AfterEach
+	void thaw() {
+		fleet.nodes().stream().filter(ClusterProcess::isAlive).forEach((node) -> node.signal("CONT"));
 	}
 
 	@BeforeEach
