@@ -31,20 +31,12 @@ class PauseIT {
 
 	private static Fleet fleet;
 
-	private static ClusterProcess paused;
-
-	private static List<ClusterProcess> others;
-
 	private Map<ClusterProcess, Integer> logStart;
-
-	private String incarnation;
 
 	@BeforeAll
 	static void create() {
 		fleet = new Fleet(ClusterProcess.samples("pause", 5));
 		fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes().subList(0, 3)).with(STABLE_AFTER));
-		paused = fleet.node(1);
-		others = fleet.without(paused);
 	}
 
 	@AfterAll
@@ -64,12 +56,11 @@ class PauseIT {
 	void startFiveMembers() {
 		fleet.startAndAgree();
 		this.logStart = fleet.nodes().stream().collect(Collectors.toMap((node) -> node, fleet::awaitLoggedUp));
-		this.incarnation = others.get(0).report().orElseThrow().incarnation(paused.address());
 	}
 
 	@Test
 	void aPauseOf2SecondsHasNoEffect() {
-		pause(Duration.ofSeconds(2));
+		pause(fleet.node(1), Duration.ofSeconds(2));
 		fleet.watch(fleet.nodes(), Duration.ofSeconds(10), (node, report) -> {
 			assertThat(report.unreachable()).as("unreachable at %s", node).isZero();
 			assertThat(report.size()).as("members at %s", node).isEqualTo(5);
@@ -81,7 +72,10 @@ class PauseIT {
 
 	@Test
 	void aPauseOf15SecondsMakesOnlyThePausedNodeUnreachable() {
-		pause(Duration.ofSeconds(15));
+		ClusterProcess paused = fleet.node(1);
+		List<ClusterProcess> others = fleet.without(paused);
+		String incarnation = incarnation(paused);
+		pause(paused, Duration.ofSeconds(15));
 		Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
 		Fleet.assertWithin("stopped for 15 s, agreed after it went on", whole,
 				Defaults.RECONNECTION.plus(Fleet.ALLOWANCE));
@@ -89,11 +83,16 @@ class PauseIT {
 			assertLogged(other, paused, List.of("unreachable, UNREACHABLE", "reachable again"));
 			fleet.nodes().forEach((node) -> assertLogged(paused, node, List.of()));
 		}
-		assertThat(others.get(0).report().orElseThrow().incarnation(paused.address())).isEqualTo(this.incarnation);
+		assertThat(incarnation(paused)).isEqualTo(incarnation);
 	}
 
 	@Test
 	void aNodeThatPausedFor60SecondsWasRemovedAndRejoins() {
+		// The limit is for a node whose heartbeats have been regular. One that has paused
+		// in another test gets longer.
+		ClusterProcess paused = fleet.node(2);
+		List<ClusterProcess> others = fleet.without(paused);
+		String incarnation = incarnation(paused);
 		paused.signal("STOP");
 		long start = System.nanoTime();
 		Duration removed = fleet.awaitCluster(others, TIMEOUT);
@@ -107,7 +106,7 @@ class PauseIT {
 				Defaults.REJOIN.plus(Fleet.ALLOWANCE));
 		assertThat(paused.log().stream().skip(this.logStart.get(paused)))
 			.anyMatch((line) -> line.contains("Removed from the cluster: "));
-		assertThat(others.get(0).report().orElseThrow().incarnation(paused.address())).isNotEqualTo(this.incarnation);
+		assertThat(incarnation(paused)).isNotEqualTo(incarnation);
 		for (ClusterProcess other : others) {
 			assertThat(paused.loggedEvents(other.address(), this.logStart.get(paused)))
 				.as("events of %2$s at %1$s", paused, other)
@@ -116,9 +115,13 @@ class PauseIT {
 		}
 	}
 
-	private static void pause(Duration time) {
+	private static String incarnation(ClusterProcess node) {
+		return fleet.node(0).report().orElseThrow().incarnation(node.address());
+	}
+
+	private static void pause(ClusterProcess paused, Duration time) {
 		paused.signal("STOP");
-		fleet.watch(others, time, (node, report) -> assertThat(report.size()).isEqualTo(5));
+		fleet.watch(fleet.without(paused), time, (node, report) -> assertThat(report.size()).isEqualTo(5));
 		paused.signal("CONT");
 	}
 
