@@ -43,6 +43,21 @@ class PassiveNeighbourTests {
 		assertThat(result.detectionMillis()).isZero();
 	}
 
+	@Test
+	void aBriefPauseOfOneMemberHardlyDelaysTheDetectionOfAnother() {
+		Result result = run("""
+				duration: 30s
+				faults:
+				  - pause: 3
+				    at: 6s
+				    for: 2s
+				  - pause: 7
+				    at: 18s
+				    for: 1m
+				""");
+		assertThat(result.detectionMillis()).isBetween(3500L, 5500L);
+	}
+
 	private static Result run(String yaml) {
 		Result result = Simulation.run(ScheduleReader.read("name: test\ndescription: A test\nnodes: 16\n" + yaml), 1);
 		assertThat(result.violations()).isEmpty();
