@@ -6,7 +6,12 @@ import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import io.clusterboot.simulator.run.Simulation;
+import io.clusterboot.simulator.schedule.Schedule;
+import io.clusterboot.simulator.schedule.ScheduleReader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -106,6 +111,24 @@ class SlowMachineTests {
 		assertThat(this.recorder.history(paused).subList(before, this.recorder.history(paused).size()))
 			.allSatisfy((state) -> assertThat(state.suspected())
 				.noneMatch((report) -> report.observedBy().contains(paused.id())));
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 10, 13, 19 })
+	void aResumedNodeWithoutANetworkConfirmsNoReportFromBeforeItsPause(long seed) {
+		Schedule schedule = ScheduleReader.read("""
+				name: outdated-dispute
+				duration: 45s
+				wire: false
+				faults:
+				  - {pause: 4, at: 10s, for: 10s}
+				  - {stall: 3, min: 300ms, max: 400ms, min-gap: 300ms, max-gap: 500ms, at: 9s, for: 9500ms}
+				  - {pause: 3, at: 19s, for: 6s}
+				  - {cut: 3, at: 19s, for: 8500ms}
+				expectations:
+				  - {never-unreachable: 4, from: 22s}
+				""");
+		assertThat(Simulation.run(schedule, seed).violations()).isEmpty();
 	}
 
 	@Test

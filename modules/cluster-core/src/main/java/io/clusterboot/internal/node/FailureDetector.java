@@ -516,7 +516,7 @@ final class FailureDetector {
 	private void conclude(NodeId id, SubjectState subject, long now) {
 		IndirectProbes.Inquiry inquiry = subject.inquiry;
 		Evidence finding = (inquiry != null) ? inquiry.finding(now) : null;
-		if (inquiry == null || finding == null || now < findingAt(id, subject)) {
+		if (inquiry == null || finding == null || now < findingAt(id, subject, inquiry)) {
 			return;
 		}
 		subject.inquiry = null;
@@ -590,9 +590,14 @@ final class FailureDetector {
 	}
 
 	/** The earliest time of a finding. Before that, the silence may still end. */
-	private long findingAt(NodeId id, SubjectState subject) {
+	private long findingAt(NodeId id, SubjectState subject, IndirectProbes.Inquiry inquiry) {
 		boolean sure = subject.proof != null || subject.orphaned || subject.isAccused() || isDisputed(id);
-		return sure ? subject.phi.last() : subject.suspicionAt(this.health.acceptablePause());
+		long earliest = sure ? subject.phi.last() : subject.suspicionAt(this.health.acceptablePause());
+		if (inquiry.isUnanswered() && !subject.refuses()) {
+			// After a pause, only an answer shows that this node receives again.
+			return Math.max(earliest, this.health.quietUntil() + this.membership.timing.of(PeerWait.INQUIRY));
+		}
+		return earliest;
 	}
 
 	private long accusers(NodeId id) {
@@ -627,7 +632,7 @@ final class FailureDetector {
 			this.subjects.forEach((id, subject) -> {
 				IndirectProbes.Inquiry inquiry = subject.inquiry;
 				subject.dueAt = Math.min(Math.min(subject.nextProbeAt, alertAt(subject)), (inquiry != null)
-						? Math.max(inquiry.concludesAt(), findingAt(id, subject)) : inquiryAt(id, subject));
+						? Math.max(inquiry.concludesAt(), findingAt(id, subject, inquiry)) : inquiryAt(id, subject));
 				this.dueAt = Math.min(this.dueAt, subject.dueAt);
 			});
 		}

@@ -239,6 +239,17 @@ class FailureDetectorInquiryTests {
 	}
 
 	@Test
+	void aNodeThatHearsNothingAfterAPauseConfirmsNoEarlierThanWithoutADispute() {
+		letOthersAccuse();
+		this.failureDetector.verify(Set.of(SUBJECT), this.now);
+		stall(4);
+		assertThat(requests()).hasSize(3);
+		long resumed = this.now - 200;
+		assertThat(waitFor(() -> evidence() != null) - resumed).as("2 s without accusations, and an inquiry")
+			.isEqualTo(3000);
+	}
+
+	@Test
 	void aNodeThatKeepsStallingConfirmsACrash() {
 		letOthersAccuse();
 		this.failureDetector.verify(Set.of(SUBJECT), this.now);
