@@ -309,9 +309,9 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	private void endSilent(long seconds) {
 		String reason = "nothing arrived for " + seconds + " s although the member is reachable";
+		String advice = "If this repeats, look for a firewall that drops connections, or for pauses of that member";
 		notices.warn("network.silent-connection", "Closed a silent connection for messages to " + this.dialled + ": "
-				+ reason + ". The next message opens a new one. "
-				+ this.timing.lateness().explainOr("If this repeats, look for a firewall that drops connections"));
+				+ reason + ". The next message opens a new one. " + this.timing.lateness().explainOr(advice));
 		fail(Disconnect.UNREACHABLE, reason);
 	}
 
