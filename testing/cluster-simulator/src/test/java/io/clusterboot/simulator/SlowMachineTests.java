@@ -131,6 +131,25 @@ class SlowMachineTests {
 		assertThat(Simulation.run(schedule, seed).violations()).isEmpty();
 	}
 
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 14, 52 })
+	void aResumedNodeWithoutLinksConfirmsNoReportFromBeforeItsPause(long seed) {
+		Schedule schedule = ScheduleReader.read("""
+				name: dispute-without-helpers
+				nodes: 3
+				duration: 40s
+				wire: false
+				faults:
+				  - {pause: 2, at: 10s, for: 10s}
+				  - {stall: 1, min: 300ms, max: 400ms, min-gap: 300ms, max-gap: 500ms, at: 9s, for: 9500ms}
+				  - {pause: 1, at: 19s, for: 6s}
+				  - {cut: 1, refuses: true, at: 19s, for: 6020ms}
+				expectations:
+				  - {never-unreachable: 2, from: 23s}
+				""");
+		assertThat(Simulation.run(schedule, seed).violations()).isEmpty();
+	}
+
 	@Test
 	void aNodeThatLearnsOfItsDowningAndRemovalTogetherHasNotLeft() {
 		SimulatedCluster cluster = formed(5, 3, 1);

@@ -505,6 +505,11 @@ final class FailureDetector {
 			subject.inquireAfter = now + Pacing.RECHECK.ms();
 			return;
 		}
+		if (now < guardedUntil(subject) && !this.indirectProbes.hasHelper(id, now)) {
+			// The inquiry would end at once, with what this node knew before its pause.
+			subject.inquireAfter = Math.min(now + Pacing.RECHECK.ms(), guardedUntil(subject));
+			return;
+		}
 		subject.inquireAfter = now + INQUIRY_PAUSE_MS;
 		subject.inquiry = this.indirectProbes.open(id, subject.refuses(), now);
 		if (subject.proof == null) {
@@ -578,7 +583,12 @@ final class FailureDetector {
 		return Math.max(earliest, subject.inquireAfter);
 	}
 
-	/** From when no pause of this node holds up an inquiry about the subject. */
+	/** Until when the last pause holds up an inquiry that no helper answers. */
+	private long guardedUntil(SubjectState subject) {
+		return subject.refuses() ? this.health.caughtUpAt() : this.health.quietUntil();
+	}
+
+	/** From when no pause of this node holds up an inquiry that a helper answers. */
 	private long confirmAt(SubjectState subject) {
 		return subject.silentInDisputeAt(this.membership.timing.onBehalf(DISPUTE_LIMIT));
 	}
@@ -593,9 +603,9 @@ final class FailureDetector {
 	private long findingAt(NodeId id, SubjectState subject, IndirectProbes.Inquiry inquiry) {
 		boolean sure = subject.proof != null || subject.orphaned || subject.isAccused() || isDisputed(id);
 		long earliest = sure ? subject.phi.last() : subject.suspicionAt(this.health.acceptablePause());
-		if (inquiry.isUnanswered() && !subject.refuses()) {
+		if (inquiry.isUnanswered()) {
 			// After a pause, only an answer shows that this node receives again.
-			return Math.max(earliest, this.health.quietUntil() + this.membership.timing.of(PeerWait.INQUIRY));
+			return Math.max(earliest, guardedUntil(subject) + this.membership.timing.of(PeerWait.INQUIRY));
 		}
 		return earliest;
 	}

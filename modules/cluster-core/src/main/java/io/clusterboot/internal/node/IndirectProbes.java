@@ -64,6 +64,10 @@ final class IndirectProbes {
 		return new Inquiry(asked, refused, now + this.membership.timing.of(TIMEOUT));
 	}
 
+	boolean hasHelper(NodeId suspect, long now) {
+		return !candidates(suspect, now).isEmpty();
+	}
+
 	/**
 	 * Asks another member in place of one whose link broke. If there is none, the missing
 	 * answer counts as silence.
