@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
@@ -168,13 +169,24 @@ class MembershipOnlyTests {
 		});
 	}
 
+	/**
+	 * A thread inherits the group of its creator. That leaves out the threads of earlier
+	 * tests, such as the one that Netty starts when their event loops end.
+	 */
 	@Test
 	void threads() {
-		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		ThreadGroup application = new ThreadGroup("application");
+		FutureTask<Void> result = new FutureTask<>(() -> assertThreadsOf(application), null);
+		new Thread(application, result, "main").start();
+		assertThat(result).succeedsWithin(Patience.LIMIT);
+	}
+
+	private void assertThreadsOf(ThreadGroup application) {
 		this.member.run((context) -> {
 			awaitLeader(context);
 			// Nodes in one JVM share some threads, which may therefore exist already
-			assertThat(Thread.getAllStackTraces().keySet()).filteredOn((thread) -> !before.contains(thread))
+			assertThat(Thread.getAllStackTraces().keySet())
+				.filteredOn((thread) -> application.parentOf(thread.getThreadGroup()))
 				.map((thread) -> thread.getName().replaceAll("[-0-9]+$", ""))
 				.contains("cluster")
 				.isSubsetOf("cluster", "cluster-net", "cluster-events", "cluster-listeners", "cluster-timer",
@@ -182,7 +194,7 @@ class MembershipOnlyTests {
 						// The leases of the other members, if this one leads
 						"cluster-ownership",
 						// Those of the application and of the JDK
-						"scheduling");
+						"main", "scheduling");
 		});
 	}
 
