@@ -2,6 +2,7 @@ package io.clusterboot.simulator;
 
 import java.util.List;
 
+import io.clusterboot.Unreachability;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
@@ -148,6 +149,29 @@ class SlowMachineTests {
 				  - {never-unreachable: 2, from: 23s}
 				""");
 		assertThat(Simulation.run(schedule, seed).violations()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3 })
+	void aStallingNodeWithAFrozenHelperReportsACrashBeforeItsNextStall(long seed) {
+		SimulatedCluster cluster = formed(seed, 3, 3);
+		SimulatedNode observer = cluster.node(0);
+		SimulatedNode crashed = cluster.node(2);
+		for (int i = 0; i < 2; i++) {
+			stall(cluster, observer);
+			cluster.runFor(2500);
+		}
+		cluster.node(1).pause();
+		stall(cluster, observer);
+		crashed.crash();
+		cluster.runFor(2500);
+		assertThat(observer.state().unreachable()).extracting(Unreachability::member).contains(crashed.id());
+	}
+
+	private static void stall(SimulatedCluster cluster, SimulatedNode node) {
+		node.pause();
+		cluster.runFor(1200);
+		node.resume();
 	}
 
 	@Test

@@ -605,7 +605,7 @@ final class FailureDetector {
 		long earliest = sure ? subject.phi.last() : subject.suspicionAt(this.health.acceptablePause());
 		if (inquiry.isUnanswered()) {
 			// After a pause, only an answer shows that this node receives again.
-			return Math.max(earliest, guardedUntil(subject) + this.membership.timing.of(PeerWait.INQUIRY));
+			return Math.max(earliest, guardedUntil(subject) + this.indirectProbes.timeout(subject.refuses()));
 		}
 		return earliest;
 	}

@@ -61,7 +61,15 @@ final class IndirectProbes {
 		while (asked.size() < HELPERS && !candidates.isEmpty()) {
 			asked.add(askOne(candidates, this.number, suspect));
 		}
-		return new Inquiry(asked, refused, now + this.membership.timing.of(TIMEOUT));
+		return new Inquiry(asked, refused, now + timeout(refused));
+	}
+
+	/**
+	 * How long the helpers have to answer. Lateness explains no refusal, and an inquiry
+	 * that grows with it would not end between two pauses of this node.
+	 */
+	long timeout(boolean refused) {
+		return refused ? this.membership.timing.configured(TIMEOUT.baseMs()) : this.membership.timing.of(TIMEOUT);
 	}
 
 	boolean hasHelper(NodeId suspect, long now) {
