@@ -74,6 +74,20 @@ class AuthorityTests {
 	}
 
 	@ParameterizedTest
+	@EnumSource(names = { "THREE_SEEDS", "TWO_SEEDS_AND_WITNESS", "DATABASE" })
+	@Tag("slow")
+	void theOthersTakeOverLaterFromAnOwnerThatCanOnlySend(Topology topology) {
+		forSeeds(topology, 3, () -> {
+			SimulatedNode owner = others(leader()).get(0);
+			List<SimulatedNode> others = others(owner);
+			moveSingletonsTo(owner, others.get(1));
+			this.cluster.network().cut(others, List.of(owner));
+			await("owned", 20_000, () -> ownsAll(others));
+			assertNotInterrupted(others);
+		});
+	}
+
+	@ParameterizedTest
 	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ONE_SEED")
 	@Tag("slow")
 	void aLeaderThatLeavesHandsOverWithoutAWait(Topology topology) {
