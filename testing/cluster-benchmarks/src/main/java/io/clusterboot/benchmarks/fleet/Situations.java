@@ -2,6 +2,7 @@ package io.clusterboot.benchmarks.fleet;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -9,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import io.clusterboot.benchmarks.fleet.Journal.Entry;
 import io.clusterboot.benchmarks.fleet.Journal.Kind;
@@ -139,10 +139,25 @@ final class Situations {
 		measureIdle();
 		falseAlarms(from);
 		lose("the leader is killed", List.of(this.fleet.leader()));
-		List<Replica> running = this.fleet.running();
-		lose("a third is killed", IntStream.range(0, running.size() / 3).mapToObj((i) -> running.get(3 * i)).toList());
+		lose("a third is killed", third());
 		shrink();
 		conclude();
+	}
+
+	/**
+	 * Returns a third of the replicas. It begins with the leader and the owner of the
+	 * job, as a loss that spares these is over much sooner.
+	 */
+	private List<Replica> third() throws IOException {
+		List<Replica> running = this.fleet.running();
+		List<Entry> runs = this.fleet.journal().quickRuns(0);
+		int owner = runs.get(runs.size() - 1).replica();
+		Set<Replica> victims = new LinkedHashSet<>(List.of(this.fleet.leader()));
+		running.stream().filter((replica) -> replica.number() == owner).forEach(victims::add);
+		for (int i = 0; i < running.size(); i += 3) {
+			victims.add(running.get(i));
+		}
+		return victims.stream().limit(running.size() / 3).toList();
 	}
 
 	private void lose(String what, List<Replica> victims) throws IOException, InterruptedException, TimeoutException {
