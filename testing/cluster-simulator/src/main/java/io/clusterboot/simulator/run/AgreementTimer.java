@@ -55,7 +55,8 @@ final class AgreementTimer implements ProtocolStateListener {
 	public void onProtocolStateChanged(SimulatedNode node, @Nullable ProtocolState before,
 			@Nullable ProtocolState after) {
 		this.agreeing.set(node.index(), after != null && after.agreement().holds());
-		if (!this.pending.isEmpty() && this.agreeing.get(node.index())) {
+		// a node that has ended may have been the last one that disagreed
+		if (!this.pending.isEmpty() && (after == null || this.agreeing.get(node.index()))) {
 			MemberTable agreed = agreed();
 			if (agreed != null) {
 				settle(agreed);

@@ -213,6 +213,17 @@ class SimulationTests {
 	}
 
 	@Test
+	void measuresTheAgreementIfTheLeavingNodeEndsLast() {
+		Result result = Simulation.run(ScheduleReader.read("""
+				name: slow-leave
+				faults:
+				  - { delay: 4, min: 200ms, max: 200ms, at: 19s, for: 20s }
+				  - { leave: 4, at: 20s }
+				"""), 1);
+		assertThat(result.incidents().get(2).agreementMillis()).isBetween(1L, 5000L);
+	}
+
+	@Test
 	void measuresTheDetectionOfAPausedNode() {
 		Result result = Simulation.run(ScheduleReader.read("name: x\nfaults:\n  - {pause: 4, at: 20s, for: 10s}\n"), 1);
 		assertThat(result.detectionMillis()).isBetween(4000L, 6500L);
