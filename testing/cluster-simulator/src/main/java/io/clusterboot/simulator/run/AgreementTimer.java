@@ -7,17 +7,19 @@ import java.util.List;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.node.ProtocolState;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.MemberTable;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import io.clusterboot.simulator.cluster.SimulationListener;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the time from a start, leave or crash until all live nodes agree on one state
  * that reflects it.
  */
-final class AgreementTimer implements ProtocolStateListener {
+final class AgreementTimer implements ProtocolStateListener, SimulationListener {
 
 	private final Durations durations = new Durations();
 
@@ -55,12 +57,26 @@ final class AgreementTimer implements ProtocolStateListener {
 	public void onProtocolStateChanged(SimulatedNode node, @Nullable ProtocolState before,
 			@Nullable ProtocolState after) {
 		this.agreeing.set(node.index(), after != null && after.agreement().holds());
-		// a node that has ended may have been the last one that disagreed
-		if (!this.pending.isEmpty() && (after == null || this.agreeing.get(node.index()))) {
-			MemberTable agreed = agreed();
-			if (agreed != null) {
-				settle(agreed);
-			}
+		if (this.agreeing.get(node.index())) {
+			check();
+		}
+	}
+
+	@Override
+	public boolean wantsSnapshots() {
+		return false;
+	}
+
+	/** The node may have been the last one that disagreed. */
+	@Override
+	public void onEnded(SimulatedNode node, Output.@Nullable Terminated end) {
+		check();
+	}
+
+	private void check() {
+		MemberTable agreed = this.pending.isEmpty() ? null : agreed();
+		if (agreed != null) {
+			settle(agreed);
 		}
 	}
 

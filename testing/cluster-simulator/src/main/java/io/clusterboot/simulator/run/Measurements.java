@@ -51,6 +51,7 @@ final class Measurements {
 		cluster.at(0, this.serviceGaps::check);
 		this.agreement.onFirstAgreement(() -> this.forming = false);
 		cluster.listen(this.trafficRate);
+		cluster.listen(this.agreement);
 		stateMonitor.addListener(this.hash);
 		stateMonitor.addListener(this.detection);
 		stateMonitor.addListener(this::recordSize);
