@@ -3,6 +3,8 @@ package io.clusterboot;
 import java.util.Locale;
 import java.util.Objects;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The address at which a node is reached: a host name or IP literal, and a TCP port.
  * Addresses are ordered by host, then port. This order determines the leader and must be
@@ -78,6 +80,19 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
 			}
 		}
 		return true;
+	}
+
+	// The generated methods are slow until the second compiler has inlined their method
+	// handles, and each change of the membership compares all members many times.
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return this == other
+				|| (other instanceof NodeAddress that && this.port == that.port && this.host.equals(that.host));
+	}
+
+	@Override
+	public int hashCode() {
+		return 31 * this.host.hashCode() + this.port;
 	}
 
 	@Override

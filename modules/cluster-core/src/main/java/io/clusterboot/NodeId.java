@@ -1,5 +1,9 @@
 package io.clusterboot;
 
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
 /**
  * The id of one incarnation of a node. Ordered by address, then incarnation.
  *
@@ -13,6 +17,18 @@ public record NodeId(NodeAddress address, long incarnation) implements Comparabl
 	public int compareTo(NodeId other) {
 		int byAddress = this.address.compareTo(other.address);
 		return (byAddress != 0) ? byAddress : Long.compare(this.incarnation, other.incarnation);
+	}
+
+	// written out for the same reason as in NodeAddress
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return this == other || (other instanceof NodeId that && this.incarnation == that.incarnation
+				&& Objects.equals(this.address, that.address));
+	}
+
+	@Override
+	public int hashCode() {
+		return 31 * Objects.hashCode(this.address) + Long.hashCode(this.incarnation);
 	}
 
 	@Override

@@ -12,6 +12,22 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class NodeAddressTests {
 
+	@Test
+	void addressesAndIdsCompareAndHashLikeOtherRecords() {
+		record Address(String host, int port) {
+		}
+		record Id(Address address, long incarnation) {
+		}
+		NodeAddress address = new NodeAddress("Shop", 7946);
+		assertThat(address).isEqualTo(new NodeAddress("shop", 7946))
+			.isNotIn(new NodeAddress("shop", 7947), new NodeAddress("shed", 7946), "shop:7946", null)
+			.hasSameHashCodeAs(new Address("shop", 7946));
+		long incarnation = 1L << 40;
+		assertThat(new NodeId(address, incarnation)).isEqualTo(new NodeId(new NodeAddress("shop", 7946), incarnation))
+			.isNotIn(new NodeId(address, 1), new NodeId(address.withPort(1), incarnation), address, null)
+			.hasSameHashCodeAs(new Id(new Address("shop", 7946), incarnation));
+	}
+
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			10.0.0.5:1         | 10.0.0.5   | 1
