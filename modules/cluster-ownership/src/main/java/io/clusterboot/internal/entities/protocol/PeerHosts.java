@@ -189,9 +189,10 @@ final class PeerHosts {
 	 */
 	long flush(long now) {
 		long due = Long.MAX_VALUE;
+		boolean anyTakesShards = anyTakesShards();
 		for (Map.Entry<NodeId, Peer> entry : this.peers.entrySet()) {
 			Peer peer = entry.getValue();
-			due = Math.min(due, advance(peer, now));
+			due = Math.min(due, advance(peer, anyTakesShards, now));
 			boolean unconfirmed = peer.confirmed < peer.sentVersion;
 			boolean repeats = unconfirmed && this.hosts.isReachable(entry.getKey());
 			if (!repeats || peer.repeatAt == Long.MIN_VALUE) {
@@ -210,13 +211,13 @@ final class PeerHosts {
 	}
 
 	/** Gives the next state a version, or returns when that is due. */
-	private long advance(Peer peer, long now) {
+	private long advance(Peer peer, boolean anyTakesShards, long now) {
 		ShardAnnouncement.Content next = peer.next;
 		if (next == null) {
 			return Long.MAX_VALUE;
 		}
 		boolean urgent = next.refusing() != peer.sent.refusing() || !next.offered().isEmpty() || peer.isInMove();
-		if (!urgent && next.refusing() && peer.received.refusing() && anyTakesShards()) {
+		if (!urgent && next.refusing() && peer.received.refusing() && anyTakesShards) {
 			// as when many hosts stop at once: no shard passes between these two
 			return Long.MAX_VALUE;
 		}
