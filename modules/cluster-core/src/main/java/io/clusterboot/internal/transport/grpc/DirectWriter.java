@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * other side, and a proxy, cannot tell the difference. gRPC still opens, reads and closes
  * the stream.
  * <p>
- * The event loop passes messages to the HTTP/2 encoder of Netty. While that has nothing
- * to write, any thread may write a DATA frame to the {@link SharedSocket}. For these
- * frames the writer takes an allowance from the windows of HTTP/2 in advance, so that the
- * two ways together never exceed them.
+ * While the HTTP/2 encoder of Netty has nothing to write, any thread may write a DATA
+ * frame to the {@link SharedSocket}. The event loop gives the encoder the rest. For
+ * direct frames the writer takes an allowance from the windows of HTTP/2 in advance, so
+ * that the two ways together never exceed them.
  */
 final class DirectWriter {
 
@@ -114,7 +114,9 @@ final class DirectWriter {
 	 * Sends a message, or keeps it until the other side reads. Called on the event loop.
 	 */
 	void send(byte[] message) {
-		if (this.stopped) {
+		// the way through Netty costs a small message about twice the processor time
+		if (this.stopped || trySend(message, () -> {
+		})) {
 			return;
 		}
 		int bytes = PREFIX_BYTES + message.length;

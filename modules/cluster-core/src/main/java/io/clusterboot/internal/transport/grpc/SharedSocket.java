@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * socket is non-blocking, so that it never waits. Netty writes what the socket did not
  * take, before anything else.
  * <p>
- * While the process is late, only Netty writes. A thread that loses its processor under
- * the lock would stop the event loop, and with it all its connections.
+ * While the process is late, only the event loop writes. Another thread that loses its
+ * processor under the lock would stop that loop, and with it all its connections.
  */
 final class SharedSocket extends ChannelDuplexHandler {
 
@@ -126,7 +126,8 @@ final class SharedSocket extends ChannelDuplexHandler {
 	 * @return whether the frame was taken. It is lost if the connection fails
 	 */
 	boolean tryWrite(Supplier<@Nullable ByteBuffer> frame) {
-		if (this.late.getAsBoolean() || this.lock.isHeldByCurrentThread() || !this.lock.tryLock()) {
+		if ((this.late.getAsBoolean() && !this.channel.eventLoop().inEventLoop()) || this.lock.isHeldByCurrentThread()
+				|| !this.lock.tryLock()) {
 			return false;
 		}
 		try (WriteBuffer buffer = (this.idle && this.socket.isOpen()) ? WriteBuffer.borrow() : null) {

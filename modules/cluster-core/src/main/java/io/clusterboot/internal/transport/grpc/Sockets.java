@@ -35,7 +35,8 @@ final class Sockets extends ChannelInboundHandlerAdapter {
 	}
 
 	/**
-	 * Whether the node is so late that only Netty may write; see {@link SharedSocket}.
+	 * Whether the node is so late that only the event loop may write; see
+	 * {@link SharedSocket}.
 	 */
 	boolean isLate() {
 		return this.late.getAsBoolean();

@@ -26,8 +26,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.clusterboot.internal.secret.QuickKeys;
+import io.clusterboot.internal.time.PeerWait;
+import io.clusterboot.internal.time.Timing;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.internal.transport.grpc.Talk.End;
+import io.clusterboot.settings.ClusterSettings;
 
 import static io.clusterboot.internal.transport.grpc.Talk.message;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -63,6 +66,38 @@ class DirectWriterTests {
 				to.expect(message(2, 100));
 				to.expect(message(3, 100));
 			}
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void eventLoopLeavesNoSmallMessageToNetty(boolean secure) throws Exception {
+		try (Talk talk = talk(secure).open(WINDOW)) {
+			talk.dialling.sendDirectly(message(2, 100));
+			Future<Boolean> nothingWaits = talk.dialling.socket().eventLoop().submit(() -> {
+				talk.dialling.conversation().send(List.of(message(3, 100)));
+				return talk.dialling.trySend(message(4, 100));
+			});
+			assertThat(nothingWaits).succeedsWithin(NamedNode.TIMEOUT).isEqualTo(true);
+			for (int number = 2; number <= 4; number++) {
+				talk.accepting.expect(message(number, 100));
+			}
+		}
+	}
+
+	@Test
+	void onlyTheEventLoopWritesWhileTheNodeIsLate() throws Exception {
+		try (Talk talk = talk(true).open(WINDOW)) {
+			talk.dialling.sendDirectly(message(2, 100));
+			Timing timing = new Timing(ClusterSettings.builder().build());
+			timing.lateness().add(PeerWait.PROBE.baseMs(), 0);
+			talk.dialling.transport.setTiming(timing);
+
+			assertThat(talk.dialling.trySend(message(3, 100))).isFalse();
+			assertThat(talk.dialling.socket().eventLoop().submit(() -> talk.dialling.trySend(message(3, 100))).get())
+				.isTrue();
+			talk.accepting.expect(message(2, 100));
+			talk.accepting.expect(message(3, 100));
 		}
 	}
 
