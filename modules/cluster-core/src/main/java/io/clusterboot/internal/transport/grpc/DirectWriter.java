@@ -59,6 +59,9 @@ final class DirectWriter {
 	/** What the encoder was given and the socket has not taken yet. */
 	private final AtomicLong waitingBytes = new AtomicLong();
 
+	/** A small message of the event loop that waits for the flush. */
+	private volatile byte @Nullable [] held;
+
 	private boolean stopped;
 
 	/** Guarded by the lock of the socket. */
@@ -114,11 +117,31 @@ final class DirectWriter {
 	 * Sends a message, or keeps it until the other side reads. Called on the event loop.
 	 */
 	void send(byte[] message) {
-		// the way through Netty costs a small message about twice the processor time
-		if (this.stopped || trySend(message, () -> {
-		})) {
+		if (this.stopped) {
 			return;
 		}
+		boolean first = this.connection.unflushed++ == 0;
+		if (first && fits(message)) {
+			this.held = message;
+		}
+		else {
+			encodeHeld();
+			encode(message);
+		}
+		if (first) {
+			this.context.executor().execute(this::flush);
+		}
+	}
+
+	private void encodeHeld() {
+		byte[] message = this.held;
+		if (message != null) {
+			encode(message);
+			this.held = null;
+		}
+	}
+
+	private void encode(byte[] message) {
 		int bytes = PREFIX_BYTES + message.length;
 		ByteBuf data = this.context.alloc().buffer(bytes).writeByte(0).writeInt(message.length).writeBytes(message);
 		this.waitingBytes.addAndGet(bytes);
@@ -128,16 +151,22 @@ final class DirectWriter {
 			.addListener((written) -> onWritten(bytes));
 		// no sender may overtake it
 		this.socket.takeTurn();
-		if (!this.connection.flushing) {
-			this.connection.flushing = true;
-			this.context.executor().execute(this::flush);
-		}
 	}
 
-	/** Follows the tasks that wait, so that their frames share a call of the kernel. */
+	/**
+	 * Follows the tasks that wait, so that their frames share a call of the kernel. A
+	 * frame that has stayed alone is written directly, in half the processor time.
+	 */
 	private void flush() {
-		this.connection.flushing = false;
-		this.http2.flush(this.context);
+		byte[] lone = (this.connection.unflushed == 1) ? this.held : null;
+		this.connection.unflushed = 0;
+		if (lone != null && this.socket.tryWrite(() -> takeAllowance(lone) ? frame(lone) : null)) {
+			this.held = null;
+		}
+		else {
+			encodeHeld();
+			this.http2.flush(this.context);
+		}
 	}
 
 	private void onWritten(int bytes) {
@@ -155,20 +184,33 @@ final class DirectWriter {
 	 * @return whether the message was written
 	 */
 	boolean trySend(byte[] message, Runnable beforeWrite) {
-		int length = PREFIX_BYTES + message.length;
-		return Http2CodecUtil.FRAME_HEADER_LENGTH + length <= WriteBuffer.MAX_BYTES && this.socket.tryWrite(() -> {
-			if (!this.idle || length > Math.min(this.allowance, this.connection.allowance)) {
+		return fits(message) && this.socket.tryWrite(() -> {
+			if (this.held != null || !takeAllowance(message)) {
 				return null;
 			}
-			this.allowance -= length;
-			this.connection.allowance -= length;
 			beforeWrite.run();
-			return frame(message, length);
+			return frame(message);
 		});
 	}
 
+	private static boolean fits(byte[] message) {
+		return Http2CodecUtil.FRAME_HEADER_LENGTH + PREFIX_BYTES + message.length <= WriteBuffer.MAX_BYTES;
+	}
+
+	/** Returns whether a message may be written now. Needs the lock of the socket. */
+	private boolean takeAllowance(byte[] message) {
+		int length = PREFIX_BYTES + message.length;
+		if (!this.idle || length > Math.min(this.allowance, this.connection.allowance)) {
+			return false;
+		}
+		this.allowance -= length;
+		this.connection.allowance -= length;
+		return true;
+	}
+
 	/** See RFC 9113, section 4.1. */
-	private ByteBuffer frame(byte[] message, int length) {
+	private ByteBuffer frame(byte[] message) {
+		int length = PREFIX_BYTES + message.length;
 		return ByteBuffer.allocate(Http2CodecUtil.FRAME_HEADER_LENGTH + length)
 			.putInt((length << 8) | Http2FrameTypes.DATA)
 			.put((byte) 0)
@@ -193,6 +235,7 @@ final class DirectWriter {
 	 * direction.
 	 */
 	void stop() {
+		encodeHeld();
 		this.stopped = true;
 		this.socket.takeTurn();
 		this.connection.writers.remove(this);
@@ -212,8 +255,8 @@ final class DirectWriter {
 		/** Guarded by the lock of the socket. */
 		private int allowance;
 
-		/** Whether a flush waits for the event loop. */
-		private boolean flushing;
+		/** The number of frames for which a flush waits for the event loop. */
+		private int unflushed;
 
 		private Connection(SocketStream first) {
 			this.windows = first.http2().encoder().flowController();

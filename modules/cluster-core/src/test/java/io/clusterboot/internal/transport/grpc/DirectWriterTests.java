@@ -8,15 +8,19 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 import javax.net.ssl.SSLEngine;
 
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.ssl.SslHandler;
@@ -28,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.clusterboot.internal.secret.QuickKeys;
 import io.clusterboot.internal.time.PeerWait;
 import io.clusterboot.internal.time.Timing;
+import io.clusterboot.internal.transport.Conversation;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.internal.transport.grpc.Talk.End;
 import io.clusterboot.settings.ClusterSettings;
@@ -69,19 +74,67 @@ class DirectWriterTests {
 		}
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void eventLoopLeavesNoSmallMessageToNetty(boolean secure) throws Exception {
-		try (Talk talk = talk(secure).open(WINDOW)) {
+	@Test
+	void eventLoopWritesALoneFrameItselfAndLetsSeveralShareAWrite() throws Exception {
+		try (Talk talk = talk(true).open(WINDOW)) {
+			Talk second = new Talk(talk).open(WINDOW);
 			talk.dialling.sendDirectly(message(2, 100));
-			Future<Boolean> nothingWaits = talk.dialling.socket().eventLoop().submit(() -> {
-				talk.dialling.conversation().send(List.of(message(3, 100)));
-				return talk.dialling.trySend(message(4, 100));
+			second.dialling.sendDirectly(message(2, 100));
+			talk.accepting.expect(message(2, 100));
+			second.accepting.expect(message(2, 100));
+			AtomicInteger writesOfNetty = countWrites(talk.dialling.socket());
+
+			talk.dialling.conversation().execute(() -> talk.dialling.conversation().send(List.of(message(3, 100))));
+			talk.accepting.expect(message(3, 100));
+			assertThat(writesOfNetty).hasValue(0);
+
+			talk.dialling.conversation().execute(() -> {
+				talk.dialling.conversation().send(List.of(message(4, 100)));
+				second.dialling.conversation().send(List.of(message(3, 100)));
 			});
-			assertThat(nothingWaits).succeedsWithin(NamedNode.TIMEOUT).isEqualTo(true);
+			talk.accepting.expect(message(4, 100));
+			second.accepting.expect(message(3, 100));
+			assertThat(writesOfNetty).hasValue(2);
+		}
+	}
+
+	/** Counts the frames with a message that pass the pipeline. */
+	private static AtomicInteger countWrites(Channel socket) {
+		AtomicInteger writes = new AtomicInteger();
+		String http2 = socket.pipeline().context(Http2ConnectionHandler.class).name();
+		socket.pipeline().addBefore(http2, null, new ChannelOutboundHandlerAdapter() {
+
+			@Override
+			public void write(ChannelHandlerContext context, Object bytes, ChannelPromise promise) {
+				writes.addAndGet((((ByteBuf) bytes).readableBytes() > 100) ? 1 : 0);
+				Future<?> unused = context.write(bytes, promise);
+			}
+
+		});
+		return writes;
+	}
+
+	@Test
+	void loneFrameIsOvertakenByNoSenderNoFurtherFrameAndNotByTheEnd() throws Exception {
+		try (Talk talk = talk(true).open(WINDOW)) {
+			talk.dialling.sendDirectly(message(2, 100));
+			Conversation conversation = talk.dialling.conversation();
+			Future<Boolean> overtaken = talk.dialling.socket().eventLoop().submit(() -> {
+				conversation.send(List.of(message(3, 100)));
+				boolean written = talk.dialling.trySend(message(4, 100));
+				conversation.send(List.of(message(4, 100)));
+				return written;
+			});
+			assertThat(overtaken).succeedsWithin(NamedNode.TIMEOUT).isEqualTo(false);
 			for (int number = 2; number <= 4; number++) {
 				talk.accepting.expect(message(number, 100));
 			}
+			conversation.execute(() -> {
+				conversation.send(List.of(message(5, 100)));
+				conversation.stopSending();
+			});
+			talk.accepting.expect(message(5, 100));
+			assertThat(talk.accepting.closed).succeedsWithin(NamedNode.TIMEOUT).isEqualTo("sending stopped");
 		}
 	}
 
