@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -56,6 +57,8 @@ final class DirectWriter {
 
 	private final Runnable onReady;
 
+	private final Consumer<Throwable> onFailure;
+
 	/** What the encoder was given and the socket has not taken yet. */
 	private final AtomicLong waitingBytes = new AtomicLong();
 
@@ -70,13 +73,14 @@ final class DirectWriter {
 	/** Whether senders may write. Guarded by the lock of the socket. */
 	private boolean idle;
 
-	private DirectWriter(SocketStream stream, Connection connection, Runnable onReady) {
+	private DirectWriter(SocketStream stream, Connection connection, Runnable onReady, Consumer<Throwable> onFailure) {
 		this.context = stream.context();
 		this.http2 = stream.http2();
 		this.stream = stream.stream();
 		this.connection = connection;
 		this.socket = connection.socket;
 		this.onReady = onReady;
+		this.onFailure = onFailure;
 	}
 
 	/**
@@ -84,11 +88,13 @@ final class DirectWriter {
 	 * message of the stream. One that waits in the encoder for a window stays ahead.
 	 * @param onReady is called on the event loop when the writer is {@link #isReady
 	 * ready} again
+	 * @param onFailure is called on the event loop if a message was dropped, and must end
+	 * the stream
 	 * @return null if the stream is not open, or its window is unusually small
 	 * @throws IllegalStateException if the connection is not built as expected. gRPC can
 	 * then go on writing, as after a {@link LinkageError}
 	 */
-	static @Nullable DirectWriter of(SocketStream stream, Runnable onReady) {
+	static @Nullable DirectWriter of(SocketStream stream, Runnable onReady, Consumer<Throwable> onFailure) {
 		Channel channel = stream.context().channel();
 		if (!channel.isActive() || !stream.stream().isHeadersSent()
 				|| stream.http2().encoder().flowController().initialWindowSize() < Http2CodecUtil.DEFAULT_WINDOW_SIZE) {
@@ -98,7 +104,7 @@ final class DirectWriter {
 		if (connection == null) {
 			connection = new Connection(stream);
 		}
-		DirectWriter writer = new DirectWriter(stream, connection, onReady);
+		DirectWriter writer = new DirectWriter(stream, connection, onReady, onFailure);
 		connection.writers.add(writer);
 		// the first turn tries the internals of Netty, while the pipeline is unchanged
 		writer.socket.takeTurn();
@@ -121,15 +127,15 @@ final class DirectWriter {
 			return;
 		}
 		boolean first = this.connection.unflushed++ == 0;
+		if (first) {
+			this.context.executor().execute(this::flush);
+		}
 		if (first && fits(message)) {
 			this.held = message;
 		}
 		else {
 			encodeHeld();
 			encode(message);
-		}
-		if (first) {
-			this.context.executor().execute(this::flush);
 		}
 	}
 
@@ -142,8 +148,21 @@ final class DirectWriter {
 	}
 
 	private void encode(byte[] message) {
+		if (this.stopped) {
+			return;
+		}
 		int bytes = PREFIX_BYTES + message.length;
-		ByteBuf data = this.context.alloc().buffer(bytes).writeByte(0).writeInt(message.length).writeBytes(message);
+		ByteBuf data;
+		try {
+			data = this.context.alloc().buffer(bytes).writeByte(0).writeInt(message.length).writeBytes(message);
+		}
+		catch (OutOfMemoryError ex) {
+			// no later message may hide the gap
+			this.stopped = true;
+			this.socket.takeTurn();
+			this.context.executor().execute(() -> this.onFailure.accept(ex));
+			return;
+		}
 		this.waitingBytes.addAndGet(bytes);
 		// a failed write ends the stream, which gRPC reports
 		this.http2.encoder()

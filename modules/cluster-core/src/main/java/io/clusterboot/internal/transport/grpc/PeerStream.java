@@ -175,7 +175,8 @@ abstract class PeerStream {
 			long written = this.writtenByGrpc;
 			this.loop.execute(() -> {
 				if (this.writer == null && !this.sendingStopped && written == this.writtenByGrpc) {
-					this.writer = stream.sockets().unlessHidden(() -> DirectWriter.of(stream, this::onWriterReady));
+					this.writer = stream.sockets()
+						.unlessHidden(() -> DirectWriter.of(stream, this::onWriterReady, this::onWriterFailed));
 				}
 			});
 		}
@@ -185,6 +186,10 @@ abstract class PeerStream {
 		if (!this.ended) {
 			onReady();
 		}
+	}
+
+	private void onWriterFailed(Throwable failure) {
+		fail(Disconnect.RESET, "a message could not be written: " + failure);
 	}
 
 	private void stopWriter() {

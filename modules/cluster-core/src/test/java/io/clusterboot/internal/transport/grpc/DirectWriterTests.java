@@ -15,7 +15,9 @@ import javax.net.ssl.SSLEngine;
 
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
@@ -135,6 +137,53 @@ class DirectWriterTests {
 			});
 			talk.accepting.expect(message(5, 100));
 			assertThat(talk.accepting.closed).succeedsWithin(NamedNode.TIMEOUT).isEqualTo("sending stopped");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void frameWithoutMemoryEndsItsConversationAndNoOther(boolean dialling) throws Exception {
+		try (Talk talk = talk(true).open(WINDOW)) {
+			Talk second = new Talk(talk).open(WINDOW);
+			End failing = dialling ? talk.dialling : talk.accepting;
+			End other = dialling ? second.dialling : second.accepting;
+			failing.sendDirectly(message(2, 100));
+			other.sendDirectly(message(2, 100));
+			failing.socket().config().setAllocator(new AbstractByteBufAllocator() {
+
+				@Override
+				protected ByteBuf newHeapBuffer(int bytes, int maxBytes) {
+					if (bytes > 500_000) {
+						throw new OutOfMemoryError("no room");
+					}
+					return Unpooled.buffer(bytes, maxBytes);
+				}
+
+				@Override
+				protected ByteBuf newDirectBuffer(int bytes, int maxBytes) {
+					return newHeapBuffer(bytes, maxBytes);
+				}
+
+				@Override
+				public boolean isDirectBufferPooled() {
+					return false;
+				}
+
+			});
+			failing.conversation().execute(() -> {
+				failing.conversation().send(List.of(message(3, 600_000)));
+				failing.conversation().send(List.of(message(4, 100)));
+			});
+			other.send(message(3, 20_000));
+
+			assertThat(failing.closed).succeedsWithin(NamedNode.TIMEOUT).asString().contains("no room");
+			End peer = dialling ? talk.accepting : talk.dialling;
+			assertThat(peer.closed).succeedsWithin(NamedNode.TIMEOUT);
+			assertThat(peer.received).allMatch((message) -> message.correlation() == 2);
+			End otherPeer = dialling ? second.accepting : second.dialling;
+			otherPeer.expect(message(2, 100));
+			otherPeer.expect(message(3, 20_000));
+			assertThat(other.closed).isNotDone();
 		}
 	}
 
