@@ -5,6 +5,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.grpc.Attributes;
 import io.netty.channel.EventLoop;
@@ -189,6 +190,9 @@ abstract class PeerStream {
 	}
 
 	private void onWriterFailed(Throwable failure) {
+		Loggers.NETWORK
+			.warn("A message was lost for lack of direct memory, so its stream to another member is closed: {}. "
+					+ "The next message opens a new one. Raise -XX:MaxDirectMemorySize", failure.getMessage());
 		fail(Disconnect.RESET, "a message could not be written: " + failure);
 	}
 
