@@ -5,7 +5,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.grpc.Attributes;
 import io.netty.channel.EventLoop;
@@ -27,6 +27,8 @@ abstract class PeerStream {
 	 * large enough to keep the network busy.
 	 */
 	static final int READY_BYTES = 256 * 1024;
+
+	private static final Notices notices = new Notices();
 
 	private final Side side;
 
@@ -190,9 +192,8 @@ abstract class PeerStream {
 	}
 
 	private void onWriterFailed(Throwable failure) {
-		Loggers.NETWORK
-			.warn("A message was lost for lack of direct memory, so its stream to another member is closed: {}. "
-					+ "The next message opens a new one. Raise -XX:MaxDirectMemorySize", failure.getMessage());
+		notices.warn("network.no-direct-memory", "A message was lost for lack of direct memory: " + failure.getMessage()
+				+ ". Its stream is closed, and the next message opens a new one. Raise -XX:MaxDirectMemorySize");
 		fail(Disconnect.RESET, "a message could not be written: " + failure);
 	}
 
