@@ -1,12 +1,12 @@
 package io.clusterboot.internal.entities.protocol;
 
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.protocol.Candidacy.Service;
 import io.clusterboot.internal.time.LeaseTimes;
 import io.clusterboot.internal.time.Pacing;
 import io.clusterboot.internal.time.PeerWait;
@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A shard with listed ids needs no call. The host that {@link Spread} names claims it,
  * and any other one if it stays without a holder, as the lists of hosts may differ.
+ *
+ * @see Candidacy
+ * @see PreferredHosts
  */
 public final class Placement {
 
@@ -57,11 +60,6 @@ public final class Placement {
 	 */
 	private static final long ABORT_MS = LeaseTimes.STOP_TIMEOUT_MS + Pacing.RECHECK.ms();
 
-	/**
-	 * After this time without a lease, a host takes no shards. An election takes less.
-	 */
-	private static final long NO_LEASE_MS = LeaseTimes.INTERRUPTION_DELAY_MS - Pacing.RECHECK.ms();
-
 	/** All hosts have a lease again within this time after the first one. */
 	private static final long RECOVERY_MS = 1000;
 
@@ -94,41 +92,18 @@ public final class Placement {
 
 	private final Timing timing;
 
-	/** The hosts that take shards. */
-	private List<NodeId> candidates = List.of();
+	private final Candidacy candidacy;
 
-	private final @Nullable NodeId[] preferred = new NodeId[Shards.COUNT];
-
-	/** The preferred hosts of the shards with listed ids. */
-	private @Nullable NodeId[] plan = new NodeId[Shards.COUNT];
-
-	/** What that plan follows from. */
-	private List<Object> planned = List.of();
+	private final PreferredHosts preferred;
 
 	/** From when this host claims each shard with listed ids and without a holder. */
 	private long adoptAt = Long.MAX_VALUE;
 
 	private final @Nullable RangeGate gate;
 
-	/** Whether the gate keeps this host from taking shards. */
-	private boolean barred;
-
-	private long candidatesSince;
-
 	private long offerAt = Long.MIN_VALUE;
 
 	private long acceptAt = Long.MIN_VALUE;
-
-	/** When this host gives up waiting for the lease that it needs. */
-	private long leaseBy = Long.MAX_VALUE;
-
-	/** A private claim while this host has no lease, by which it notices the next one. */
-	private @Nullable ShardLock leaseProbe;
-
-	/** See {@link #watchLostShards}. */
-	private boolean givesWay;
-
-	private Service service = Service.ACTIVE;
 
 	/** From when a draining host no longer waits for successors. */
 	private long drainBy = Long.MAX_VALUE;
@@ -136,6 +111,8 @@ public final class Placement {
 	private int moves;
 
 	private BitSet accepted = new BitSet();
+
+	private boolean refusing;
 
 	private boolean changed;
 
@@ -154,14 +131,16 @@ public final class Placement {
 		this.mailboxes = mailboxes;
 		this.output = output;
 		this.peers = new PeerHosts(hosts, timing, output::send);
-		updateCandidates(now);
+		this.candidacy = new Candidacy(type, this.peers, timing, gate, output::claim);
+		this.preferred = new PreferredHosts(type, this.peers, this.candidacy);
+		this.candidacy.update(now);
 	}
 
 	public void onHosts(Hosts hosts, long now) {
 		if (!hosts.equals(this.peers.hosts())) {
 			this.peers.onHosts(hosts);
 			this.changed = true;
-			updateCandidates(now);
+			this.candidacy.update(now);
 			if (hosts.leaving()) {
 				// the leader soon ignores this node, so there is no time for offers
 				drain(0, now);
@@ -171,7 +150,7 @@ public final class Placement {
 
 	public void onAnnouncement(NodeId from, ShardAnnouncement announcement, long now) {
 		this.changed |= this.peers.onAnnouncement(from, announcement);
-		updateCandidates(now);
+		this.candidacy.update(now);
 	}
 
 	/**
@@ -179,8 +158,7 @@ public final class Placement {
 	 * @param successorWaitMs after this time, shards are released without a successor
 	 */
 	public void drain(long successorWaitMs, long now) {
-		this.service = Service.DRAINING;
-		giveUpShards(successorWaitMs, now);
+		giveUpShards(Service.DRAINING, successorWaitMs, now);
 	}
 
 	/**
@@ -188,16 +166,13 @@ public final class Placement {
 	 * still serves calls, while no other host takes shards.
 	 */
 	public void retire(long successorWaitMs, long now) {
-		if (this.service == Service.ACTIVE) {
-			this.service = Service.RETIRING;
-			giveUpShards(successorWaitMs, now);
-		}
+		giveUpShards(Service.RETIRING, successorWaitMs, now);
 	}
 
-	private void giveUpShards(long successorWaitMs, long now) {
-		this.drainBy = Math.min(this.drainBy, now + successorWaitMs);
-		this.changed = true;
-		updateCandidates(now);
+	private void giveUpShards(Service step, long successorWaitMs, long now) {
+		if (this.candidacy.advanceTo(step, now)) {
+			this.drainBy = Math.min(this.drainBy, now + successorWaitMs);
+		}
 	}
 
 	/**
@@ -211,84 +186,35 @@ public final class Placement {
 
 	/** Whether this host gives up all shards: for good, or while it is on standby. */
 	public boolean isDraining() {
-		return this.service != Service.ACTIVE || this.peers.hosts().standby();
+		return this.candidacy.isDraining();
 	}
 
 	/** Whether this host retires, and serves calls because no other one does. */
 	public boolean isLastResort() {
-		return this.service == Service.RETIRING && this.candidates.isEmpty() && !this.peers.hosts().standby();
+		return this.candidacy.isLastResort();
 	}
 
 	/** Whether all instances that this host had when it began to retire have ended. */
 	public boolean isRetired() {
-		return this.service != Service.ACTIVE && this.type.shards.stream()
+		return this.candidacy.service() != Service.ACTIVE && this.type.shards.stream()
 			.allMatch((shard) -> shard.duty == Shard.Duty.CALLS || (!shard.isOwned() && shard.instances == 0));
 	}
 
 	/** Whether this host has drained, and has neither locks nor instances. */
 	public boolean isDrained() {
-		return this.service == Service.DRAINING && this.type.shards.stream()
+		return this.candidacy.service() == Service.DRAINING && this.type.shards.stream()
 			.allMatch((shard) -> shard.state == Shard.State.FREE && shard.instances == 0);
 	}
 
 	/** Whether this host holds the shard of an id, or is the one to claim it. */
 	public boolean isResponsibleFor(String id) {
 		Shard shard = this.type.shards.get(Shards.of(id));
-		return shard.isOwned() || (shard.redirect == null && this.peers.hosts().self().equals(preferredHost(shard)));
-	}
-
-	private void updateCandidates(long now) {
-		Hosts hosts = this.peers.hosts();
-		List<NodeId> candidates = hosts.up()
-			.stream()
-			.filter((host) -> !(host.equals(hosts.self()) ? refusesShards() : this.peers.of(host).refusing()))
-			.toList();
-		if (!candidates.equals(this.candidates)) {
-			this.candidates = candidates;
-			this.candidatesSince = now;
-			Arrays.fill(this.preferred, null);
-		}
-	}
-
-	private @Nullable NodeId preferredHost(Shard shard) {
-		if (shard.isListed()) {
-			return (shard.successor != null && this.candidates.contains(shard.successor)) ? shard.successor
-					: this.plan[shard.number];
-		}
-		if (this.type.alwaysOn != null && shard.isOwned() && this.candidates.contains(this.peers.hosts().self())) {
-			// a host with an older list would start the ids that have just left it
-			return this.peers.hosts().self();
-		}
-		if (this.preferred[shard.number] == null) {
-			this.preferred[shard.number] = Shards.preferredHost(this.type.name, shard.number, this.candidates);
-		}
-		return this.preferred[shard.number];
-	}
-
-	/** Returns whether the plan may have changed. */
-	private boolean updatePlan() {
-		IdList ids = this.type.list();
-		if (ids == null) {
-			return false;
-		}
-		@Nullable NodeId[] holders = new NodeId[Shards.COUNT];
-		for (Shard shard : this.type.shards) {
-			holders[shard.number] = shard.isOwned()
-					? Objects.requireNonNullElse(shard.successor, this.peers.hosts().self())
-					: this.peers.holder(shard.number);
-		}
-		List<Object> facts = List.of(ids, this.candidates, Arrays.asList(holders));
-		if (facts.equals(this.planned)) {
-			return false;
-		}
-		this.planned = facts;
-		this.plan = Spread.plan(this.type.name, ids, holders, this.candidates);
-		return true;
+		return shard.isOwned() || (shard.redirect == null && this.preferred.isSelf(shard));
 	}
 
 	/** While this host waits for a lock, the others probably wait for theirs too. */
 	private void watchOrphans(long now) {
-		boolean orphans = this.type.alwaysOn != null && this.candidates.contains(this.peers.hosts().self())
+		boolean orphans = this.type.alwaysOn != null && this.candidacy.candidates().contains(this.peers.hosts().self())
 				&& this.type.shards.stream().anyMatch(this::isOrphan) && this.type.shards.stream()
 					.noneMatch((shard) -> shard.state == Shard.State.CLAIMING && isOrphan(shard));
 		this.adoptAt = orphans ? Math.min(this.adoptAt, now + this.timing.of(ORPHAN)) : Long.MAX_VALUE;
@@ -298,33 +224,15 @@ public final class Placement {
 		return !shard.isOwned() && shard.isListed() && this.peers.holder(shard.number) == null;
 	}
 
-	/** Returns when the gate is due. */
-	private long watchGate(long now) {
-		if (this.gate == null) {
-			return Long.MAX_VALUE;
-		}
-		Hosts hosts = this.peers.hosts();
-		boolean called = isLastResort() && this.type.shards.stream().anyMatch((shard) -> shard.queued > 0);
-		long due = this.gate.tick(hosts.self(), called || !isDraining(),
-				this.type.shards.stream().anyMatch((shard) -> shard.lock != null), now);
-		if (this.barred == this.gate.isOpen()) {
-			this.barred = !this.barred;
-			this.changed = true;
-			updateCandidates(now);
-		}
-		return due;
-	}
-
 	/**
 	 * Does what is due. Call it after inputs, and after a change of a lock.
 	 * @return when to call it at the latest; {@link Long#MAX_VALUE} if nothing waits
 	 */
 	public long tick(long now) {
-		watchLease(now);
-		watchLostShards(now);
-		watchGate(now);
-		long watchAt = (this.type.alwaysOn != null) ? this.peers.watchNeighbours(this.candidates, now) : Long.MAX_VALUE;
-		updatePlan();
+		this.candidacy.tick(now);
+		long watchAt = (this.type.alwaysOn != null) ? this.peers.watchNeighbours(this.candidacy.candidates(), now)
+				: Long.MAX_VALUE;
+		this.preferred.updatePlan();
 		BitSet accepted = new BitSet();
 		for (Shard shard : this.type.shards) {
 			Shard.State before;
@@ -339,26 +247,28 @@ public final class Placement {
 		offerShards(now);
 		watchOrphans(now);
 		// the steps may have freed the last shard
-		long gateDue = watchGate(now);
+		long gateDue = this.candidacy.watchGate(now);
 		if (!this.involved && (this.type.called || this.type.alwaysOn != null
 				|| this.type.shards.stream().anyMatch((shard) -> shard.lock != null))) {
 			this.involved = true;
 			this.changed = true;
 		}
-		if (this.changed || !accepted.equals(this.accepted)) {
+		boolean refusing = this.candidacy.refusesShards();
+		if (this.changed || refusing != this.refusing || !accepted.equals(this.accepted)) {
 			this.changed = false;
+			this.refusing = refusing;
 			this.accepted = accepted;
 			BitSet held = shards(Shard::isOwned);
-			this.peers.update(this.involved, (peer) -> new ShardAnnouncement.Content(refusesShards(), held,
+			this.peers.update(this.involved, (peer) -> new ShardAnnouncement.Content(refusing, held,
 					shards((shard) -> peer.equals(shard.successor)), accepted));
 		}
-		long due = Math.min(this.peers.flush(now), (this.leaseBy != Long.MAX_VALUE) ? now + TICK_MS : Long.MAX_VALUE);
-		due = Math.min(due, Math.min(ahead(this.drainBy, now), ahead(this.candidatesSince + RECOVERY_MS, now)));
+		long due = Math.min(this.peers.flush(now), this.candidacy.awaitsLease() ? now + TICK_MS : Long.MAX_VALUE);
+		due = Math.min(due, Math.min(ahead(this.drainBy, now), ahead(this.candidacy.stableSince() + RECOVERY_MS, now)));
 		due = Math.min(due, Math.min(Math.min(gateDue, watchAt), ahead(this.adoptAt, now)));
 		for (Shard shard : this.type.shards) {
 			due = Math.min(due, dueAt(shard, now));
 		}
-		return updatePlan() ? now : due;
+		return this.preferred.updatePlan() ? now : due;
 	}
 
 	private static long ahead(long time, long now) {
@@ -382,59 +292,6 @@ public final class Placement {
 			return now + TICK_MS;
 		}
 		return (moveTarget(shard) != null) ? ahead(offerAt(shard), now) : Long.MAX_VALUE;
-	}
-
-	/**
-	 * A host that callers reach may not reach the leader. It must then send them to
-	 * others, or the shards that prefer it would have no holder.
-	 */
-	private void watchLease(long now) {
-		ShardLock probe = this.leaseProbe;
-		ShardLock any = (probe != null) ? probe
-				: this.type.shards.stream()
-					.filter((shard) -> shard.lock != null)
-					.findFirst()
-					.map(Shard::lock)
-					.orElse(null);
-		if (any == null || any.hasLease() || isDraining() || (probe != null && probe.isLost())) {
-			this.leaseBy = Long.MAX_VALUE;
-		}
-		else {
-			// an idle host does not watch its lease, and the loss shows a long lack of it
-			this.leaseBy = Math.min(this.leaseBy, any.isLost() ? now : now + this.timing.leases().stretch(NO_LEASE_MS));
-		}
-		if ((now >= this.leaseBy) != (probe != null)) {
-			if (probe != null) {
-				probe.release();
-			}
-			this.leaseProbe = (probe != null) ? null
-					: this.output.claim(this.type.name + "/" + this.peers.hosts().self());
-			this.changed = true;
-			updateCandidates(now);
-		}
-	}
-
-	/**
-	 * While an entity outlasts the loss of its shard, this host takes no shards, or the
-	 * calls would return to that entity. Nor does it before it knows which ids are always
-	 * on. If all hosts refuse, the first one serves.
-	 */
-	private void watchLostShards(long now) {
-		Hosts hosts = this.peers.hosts();
-		boolean stuck = this.type.shards.stream()
-			.anyMatch((shard) -> shard.instances > 0 && (shard.state == Shard.State.FREE
-					|| (shard.state == Shard.State.ABORTING && now >= shard.until)));
-		boolean givesWay = (stuck || (this.type.alwaysOn != null && this.type.list() == null))
-				&& (hosts.up().indexOf(hosts.self()) != 0 || !this.candidates.stream().allMatch(hosts.self()::equals));
-		if (givesWay != this.givesWay) {
-			this.givesWay = givesWay;
-			this.changed = true;
-			updateCandidates(now);
-		}
-	}
-
-	private boolean refusesShards() {
-		return this.givesWay || this.barred || isDraining() || this.leaseProbe != null;
 	}
 
 	private void step(Shard shard, long now) {
@@ -470,14 +327,14 @@ public final class Placement {
 	 */
 	private boolean wants(Shard shard, long now) {
 		if (isLastResort()) {
-			return !this.barred && (shard.queued > 0 || shard.keepsRedirecting(now));
+			return !this.candidacy.isBarred() && (shard.queued > 0 || shard.keepsRedirecting(now));
 		}
-		boolean called = shard.queued > 0 || shard.state == Shard.State.CLAIMING || (shard.isListed()
-				&& (now >= this.adoptAt || this.peers.hosts().self().equals(preferredHost(shard))));
+		boolean called = shard.queued > 0 || shard.state == Shard.State.CLAIMING
+				|| (shard.isListed() && (now >= this.adoptAt || this.preferred.isSelf(shard)));
 		if (shard.isListed() && this.peers.isHolderSilent(shard.number)) {
-			return !refusesShards();
+			return !this.candidacy.refusesShards();
 		}
-		return !refusesShards() && (this.peers.isOffered(shard.number) || shard.keepsRedirecting(now)
+		return !this.candidacy.refusesShards() && (this.peers.isOffered(shard.number) || shard.keepsRedirecting(now)
 				|| (called && this.peers.holder(shard.number) == null));
 	}
 
@@ -487,7 +344,7 @@ public final class Placement {
 		}
 		else if (shard.lock().token() != 0) {
 			releaseProbe(shard);
-			shard.duty = (this.service == Service.ACTIVE) ? Shard.Duty.ALL : Shard.Duty.CALLS;
+			shard.duty = (this.candidacy.service() == Service.ACTIVE) ? Shard.Duty.ALL : Shard.Duty.CALLS;
 			// hosts with different lists must not pass a shard to and fro
 			enter(shard, Shard.State.SERVING, shard.isListed() ? now + MOVE_RETRY_MS : now, now);
 		}
@@ -516,11 +373,11 @@ public final class Placement {
 		if (isLastResort()) {
 			saveInPlace(shard, now);
 		}
-		else if (isDraining() && (this.candidates.isEmpty() || now >= this.drainBy)) {
+		else if (isDraining() && (this.candidacy.candidates().isEmpty() || now >= this.drainBy)) {
 			enter(shard, Shard.State.FINISHING, now, now);
 		}
 		else if (successor != null) {
-			if (!successor.equals(preferredHost(shard)) || now >= shard.until) {
+			if (!successor.equals(this.preferred.of(shard)) || now >= shard.until) {
 				setSuccessor(shard, null);
 				shard.until = now + MOVE_RETRY_MS;
 			}
@@ -594,21 +451,20 @@ public final class Placement {
 
 	private long offerAt(Shard shard) {
 		return isDraining() ? Long.MIN_VALUE
-				: Math.max(this.candidatesSince + STABLE_MS, Math.max(shard.until, this.offerAt));
+				: Math.max(this.candidacy.stableSince() + STABLE_MS, Math.max(shard.until, this.offerAt));
 	}
 
 	private @Nullable NodeId moveTarget(Shard shard) {
-		NodeId preferred = preferredHost(shard);
-		return this.peers.hosts().self().equals(preferred) ? null : preferred;
+		return this.preferred.isSelf(shard) ? null : this.preferred.of(shard);
 	}
 
 	private void updateRedirect(Shard shard, long now) {
 		Reply.Redirect redirect = null;
 		NodeId holder = this.peers.holder(shard.number);
-		if (!shard.isOwned() && (holder != null || (refusesShards() && !isLastResort()))) {
+		if (!shard.isOwned() && (holder != null || (this.candidacy.refusesShards() && !isLastResort()))) {
 			// the first host that has a lease after an outage must not get all shards
-			boolean settled = isDraining() || now >= this.candidatesSince + RECOVERY_MS;
-			NodeId next = (holder == null && settled) ? preferredHost(shard) : holder;
+			boolean settled = isDraining() || now >= this.candidacy.stableSince() + RECOVERY_MS;
+			NodeId next = (holder == null && settled) ? this.preferred.of(shard) : holder;
 			redirect = new Reply.Redirect((next != null) ? next.address() : null);
 		}
 		if (!Objects.equals(redirect, shard.redirect)) {
@@ -663,12 +519,6 @@ public final class Placement {
 			}
 		}
 		return shards;
-	}
-
-	private enum Service {
-
-		ACTIVE, RETIRING, DRAINING
-
 	}
 
 	/** The environment of a placement. Only {@link #tick} uses it. */
