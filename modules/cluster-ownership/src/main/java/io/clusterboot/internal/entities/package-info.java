@@ -2,8 +2,9 @@
  * Runs the state machines of entities with threads, clocks and messages.
  * <p>
  * {@code EntityRuntime} is the entry. A call passes {@code EntityCaller}, an
- * {@code EntityNetwork} and {@code EntityHost}. {@code EntityWorkers} then run it on an
- * {@code EntityInstance}. Rules belong in the package {@code protocol}.
+ * {@code EntityNetwork}, {@code EntityHost} and its {@code TypeHost}.
+ * {@code EntityWorkers} then run it on an {@code EntityInstance}. Rules belong in the
+ * package {@code protocol}.
  */
 @NullMarked
 package io.clusterboot.internal.entities;

@@ -2,6 +2,7 @@ package io.clusterboot.internal.entities.protocol;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -82,6 +83,10 @@ public final class Mailboxes {
 		HostedType type = new HostedType(name, idleTimeoutMs, alwaysOn, this.limits);
 		this.types.add(type);
 		return type;
+	}
+
+	public List<HostedType> types() {
+		return Collections.unmodifiableList(this.types);
 	}
 
 	/** Queues or refuses a call. */
