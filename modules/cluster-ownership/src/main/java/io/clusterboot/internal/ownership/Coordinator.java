@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
@@ -79,6 +80,9 @@ public final class Coordinator {
 	private final Map<Key.Id, Key> keys = new HashMap<>();
 
 	private final FreedLocks freed = new FreedLocks();
+
+	/** The last tokens of the shards that have no key at present, the oldest first. */
+	private final Map<Key.Id, Long> freeShards = new LinkedHashMap<>();
 
 	/** Whether this node has granted a lock, in any of its terms. */
 	private boolean grantedLock;
@@ -175,6 +179,7 @@ public final class Coordinator {
 		this.sessions.clear();
 		this.offers.clear();
 		this.keys.clear();
+		this.freeShards.clear();
 		this.postponed.clear();
 		this.unchecked.clear();
 		this.backups.clear();
@@ -274,7 +279,7 @@ public final class Coordinator {
 		session.onListed(claim.number());
 		RemoteClaim known = session.claims.get(claim.number());
 		if (known == null) {
-			Key key = this.keys.computeIfAbsent(new Key.Id(claim.kind(), claim.key()), Key::new);
+			Key key = this.keys.computeIfAbsent(new Key.Id(claim.kind(), claim.key()), this::newKey);
 			changed.add(key);
 			if (claim.token() != 0 && (!session.isNew() || key.owner != null)) {
 				session.revoked.add(claim.number());
@@ -308,6 +313,22 @@ public final class Coordinator {
 		}
 		known.announce();
 		this.backups.onCheckpoint(known, claim.checkpoint(), now);
+	}
+
+	private Key newKey(Key.Id id) {
+		Key key = new Key(id);
+		key.token = Objects.requireNonNullElse(this.freeShards.remove(id), 0L);
+		return key;
+	}
+
+	/** The next holder of a shard needs to know which one came before it. */
+	private void removeKey(Key key) {
+		if (this.keys.remove(key.id, key) && key.isShard()) {
+			this.freeShards.put(key.id, key.token);
+			if (this.freeShards.size() > FreedLocks.CAPACITY) {
+				this.freeShards.remove(this.freeShards.keySet().iterator().next());
+			}
+		}
 	}
 
 	private boolean isAlive(RemoteSession session, long now) {
@@ -346,7 +367,7 @@ public final class Coordinator {
 		if (key.waiting.isEmpty()) {
 			this.postponed.remove(key);
 			if (key.checkpoint.equals(Checkpoint.NONE)) {
-				this.keys.remove(key.id, key);
+				removeKey(key);
 			}
 			return;
 		}

@@ -25,6 +25,9 @@ final class Key {
 
 	long token;
 
+	/** The token before {@link #token}; 0 if this term knows none. */
+	long formerToken;
+
 	Checkpoint checkpoint = Checkpoint.NONE;
 
 	boolean backedUp = true;
@@ -79,6 +82,7 @@ final class Key {
 	void giveTo(RemoteClaim claim, long token, long since) {
 		this.waiting.remove(claim);
 		this.owner = claim;
+		this.formerToken = this.token;
 		this.token = token;
 		this.since = since;
 		this.recalled = false;

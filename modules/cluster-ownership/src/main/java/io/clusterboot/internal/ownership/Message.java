@@ -185,8 +185,15 @@ public sealed interface Message {
 	 * @param released whether the former owner has released the key; otherwise it crashed
 	 * or lost its lease
 	 * @param vacancy for how long a lock has been free
+	 * @param formerToken the token of the last holder of a shard; 0 if the leader knows
+	 * none, and for other keys
 	 */
-	record Grant(long number, long token, Checkpoint checkpoint, boolean released, Vacancy vacancy) {
+	record Grant(long number, long token, Checkpoint checkpoint, boolean released, Vacancy vacancy, long formerToken) {
+
+		public Grant(long number, long token, Checkpoint checkpoint, boolean released, Vacancy vacancy) {
+			this(number, token, checkpoint, released, vacancy, 0);
+		}
+
 	}
 
 	/**

@@ -180,13 +180,14 @@ final class MessageConverter {
 			.flag(4, grant.released())
 			.number(5, grant.vacancy().millis())
 			.flag(6, grant.vacancy().heldBefore())
+			.number(7, grant.formerToken())
 			.toBytes();
 	}
 
 	private static Message.Grant readGrant(ByteString bytes) throws IOException {
 		Fields wire = new Fields(bytes);
 		return new Message.Grant(wire.number(1), wire.number(2), checkpointOf(wire, 3), wire.flag(4),
-				new Vacancy(wire.number(5), wire.flag(6)));
+				new Vacancy(wire.number(5), wire.flag(6)), wire.number(7));
 	}
 
 	private static byte[] write(Message.Position position) {

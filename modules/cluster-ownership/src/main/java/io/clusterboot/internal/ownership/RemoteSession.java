@@ -295,7 +295,8 @@ final class RemoteSession {
 			if (grants) {
 				claim.grantDue = false;
 				this.grants.add(new Message.Grant(claim.number, key.token, key.checkpoint, key.released,
-						key.isLock() ? freed.vacancy(key.id.name(), now) : Vacancy.UNKNOWN));
+						(key.isLock() && !key.isShard()) ? freed.vacancy(key.id.name(), now) : Vacancy.UNKNOWN,
+						key.isShard() ? key.formerToken : 0));
 			}
 			if (recalls) {
 				this.recalled.add(claim.number);

@@ -16,6 +16,8 @@ public final class ShardClaim implements ClaimListener {
 
 	private volatile long token;
 
+	private volatile long formerToken;
+
 	private volatile boolean lost;
 
 	/**
@@ -47,6 +49,11 @@ public final class ShardClaim implements ClaimListener {
 		return this.token;
 	}
 
+	/** Returns the token of the holder before this one; 0 if the leader knew none. */
+	public long formerToken() {
+		return this.formerToken;
+	}
+
 	/** The lease is read first, because a loss always precedes the renewal after it. */
 	public boolean isHeld() {
 		return this.token != 0 && this.runtime.isValid() && !this.lost;
@@ -62,6 +69,7 @@ public final class ShardClaim implements ClaimListener {
 
 	@Override
 	public void onGranted(Message.Grant grant) {
+		this.formerToken = grant.formerToken();
 		this.token = grant.token();
 		this.runtime.afterSession(this.onChange);
 	}

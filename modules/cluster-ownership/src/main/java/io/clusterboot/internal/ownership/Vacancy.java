@@ -9,7 +9,7 @@ package io.clusterboot.internal.ownership;
  */
 public record Vacancy(long millis, boolean heldBefore) {
 
-	/** From a leader that keeps no record, and for singletons. */
+	/** From a leader that keeps no record, and for singletons and shards. */
 	public static final Vacancy UNKNOWN = new Vacancy(0, false);
 
 }

@@ -166,7 +166,7 @@ class OwnershipProtocolTests {
 		this.processes.lead(3);
 		grant.run();
 		assertThat(this.processes.get(2).outputs).contains(new SessionOutput.Granted(late,
-				this.processes.get(2).token(late), Checkpoint.NONE, true, Vacancy.UNKNOWN));
+				this.processes.get(2).token(late), Checkpoint.NONE, true, Vacancy.UNKNOWN, 0));
 		assertThat(this.processes.get(2).token(late)).isGreaterThan(2L << 20);
 	}
 

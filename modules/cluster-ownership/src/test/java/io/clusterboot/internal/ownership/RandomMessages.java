@@ -33,7 +33,8 @@ final class RandomMessages {
 
 	Message.Answer answer() {
 		return new Message.Answer(number(), number(), number(), number(),
-				some(() -> new Message.Grant(number(), number(), checkpoint(), flag(), new Vacancy(number(), flag()))),
+				some(() -> new Message.Grant(number(), number(), checkpoint(), flag(), new Vacancy(number(), flag()),
+						number())),
 				some(this::number), some(this::number), some(this::number), some(() -> new Message.KeyState(text(),
 						new NodeAddress("node", 1001), number(), number(), checkpoint(), flag(), kind())),
 				position(), flag() ? 1 : 4);
@@ -124,7 +125,8 @@ final class RandomMessages {
 				.setCheckpoint(generated(grant.checkpoint()))
 				.setReleased(grant.released())
 				.setVacantFor(grant.vacancy().millis())
-				.setHeldBefore(grant.vacancy().heldBefore()));
+				.setHeldBefore(grant.vacancy().heldBefore())
+				.setFormerToken(grant.formerToken()));
 		}
 		answer.keys().forEach((key) -> wire.addKeys(MessageConverter.toWire(key)));
 		return wire.build();

@@ -11,7 +11,8 @@ interface SessionOutput {
 
 			@Override
 			public void onGranted(Message.Grant grant) {
-				outputs.add(new Granted(claim, grant.token(), grant.checkpoint(), grant.released(), grant.vacancy()));
+				outputs.add(new Granted(claim, grant.token(), grant.checkpoint(), grant.released(), grant.vacancy(),
+						grant.formerToken()));
 			}
 
 			@Override
@@ -42,8 +43,8 @@ interface SessionOutput {
 		};
 	}
 
-	record Granted(long claim, long token, Checkpoint checkpoint, boolean released,
-			Vacancy vacancy) implements SessionOutput {
+	record Granted(long claim, long token, Checkpoint checkpoint, boolean released, Vacancy vacancy,
+			long formerToken) implements SessionOutput {
 	}
 
 	record Waiting(long claim, Message.KeyState owner) implements SessionOutput {
