@@ -96,4 +96,14 @@ public @interface ClusterEntity {
 	 */
 	String idsInterval() default "10s";
 
+	/**
+	 * How many runs of its {@code @Scheduled} methods take place at once on a member,
+	 * such as {@code 4}. The others wait for their turn, and hold up no call. It may
+	 * contain placeholders.
+	 * @return the number; by default the {@code @Transactional} runs of all types share
+	 * three quarters of their connection pool, and only
+	 * {@code clusterboot.entities.concurrency} limits the others
+	 */
+	String concurrentRuns() default "";
+
 }

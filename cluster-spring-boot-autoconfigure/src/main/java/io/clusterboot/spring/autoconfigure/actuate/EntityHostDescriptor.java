@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -17,18 +18,18 @@ sealed interface EntityHostDescriptor {
 	String type();
 
 	/**
-	 * The {@link EntityStatistics} with which the member has answered. The last three are
-	 * null for a type that is not always on.
+	 * The {@link EntityStatistics} with which the member has answered. The last four are
+	 * null for a type that is not always on, and the runs also without a schedule.
 	 */
 	record Answered(String type, String member, int shards, int instances, int queued, long activations,
 			long passivations, long discards, long rejections, long shardsMoved, long shardsLost,
-			@Nullable Integer listed, @Nullable Integer failing,
-			@Nullable List<FailingId> failingIds) implements EntityHostDescriptor {
+			@Nullable Integer listed, @Nullable Integer failing, @Nullable List<FailingId> failingIds,
+			@Nullable Runs runs) implements EntityHostDescriptor {
 
 		public Answered(String type, String member, int shards, int instances, int queued, long activations,
 				long passivations, long discards, long rejections, long shardsMoved, long shardsLost) {
 			this(type, member, shards, instances, queued, activations, passivations, discards, rejections, shardsMoved,
-					shardsLost, null, null, null);
+					shardsLost, null, null, null, null);
 		}
 
 		static EntityHostDescriptor of(String member, EntityStatistics type, UnaryOperator<String> mask) {
@@ -36,7 +37,8 @@ sealed interface EntityHostDescriptor {
 			return new Answered(type.type(), member, type.shards(), type.entities(), type.queued(), type.activations(),
 					type.passivations(), type.discards(), type.rejections(), type.shardsMoved(), type.shardsLost(),
 					(listed != null) ? listed.ids() : null, (listed != null) ? listed.failing() : null,
-					(listed != null) ? FailingId.of(listed, mask) : null);
+					(listed != null) ? FailingId.of(listed, mask) : null,
+					(type.runs() != null) ? Runs.of(type.runs(), mask) : null);
 		}
 
 	}
@@ -51,6 +53,21 @@ sealed interface EntityHostDescriptor {
 				.toList();
 		}
 
+	}
+
+	/** What has gone wrong with the scheduled runs since the member has started. */
+	record Runs(long failed, long skipped, long lost, @Nullable FailedRun lastFailure) {
+
+		static Runs of(EntityStatistics.Runs runs, UnaryOperator<String> mask) {
+			EntityStatistics.FailedRun last = runs.lastFailure();
+			return new Runs(runs.failed(), runs.skipped().count(), runs.lost().count(), (last != null)
+					? new FailedRun(mask.apply(last.id()), last.method(), last.due(), mask.apply(last.cause())) : null);
+		}
+
+	}
+
+	/** A scheduled run that has thrown an exception, or has rolled back. */
+	record FailedRun(String id, String method, Instant due, String cause) {
 	}
 
 	/** The figures of the member are unknown, for the reason in {@code noAnswer}. */

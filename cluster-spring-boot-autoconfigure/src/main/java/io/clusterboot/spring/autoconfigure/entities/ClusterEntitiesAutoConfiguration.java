@@ -2,10 +2,12 @@ package io.clusterboot.spring.autoconfigure.entities;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.assembly.OwnershipServices;
+import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntitySettings;
 import io.clusterboot.internal.feature.NodeServices;
@@ -17,6 +19,8 @@ import io.clusterboot.internal.spring.entities.EntityGuard;
 import io.clusterboot.internal.spring.entities.EntityNode;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.internal.spring.entities.LocalEntityLifecycle;
+import io.clusterboot.internal.spring.entities.PoolSizes;
+import io.clusterboot.internal.spring.entities.ScheduledRunsLifecycle;
 import io.clusterboot.internal.spring.messaging.JsonCodec;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.messaging.MessageCodec;
@@ -42,9 +46,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -57,6 +64,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for entities. Without a cluster,
@@ -107,6 +115,31 @@ public final class ClusterEntitiesAutoConfiguration {
 		});
 	}
 
+	@Bean
+	@Conditional(OnEntityCondition.class)
+	@ConditionalOnBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
+	ScheduledRunsLifecycle clusterScheduledRunsLifecycle(EntityNode node, ShutdownSequence shutdown,
+			ConfigurableApplicationContext context) {
+		return new ScheduledRunsLifecycle(node, context, shutdown::workTimeout, shutdown::timeout);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ DataSourcePoolMetadataProvider.class, DelegatingDataSource.class })
+	static class PoolConfiguration {
+
+		@Bean
+		@Conditional(OnEntityCondition.class)
+		@ConditionalOnMissingBean
+		PoolSizes clusterPoolSizes(ObjectProvider<DataSourcePoolMetadataProvider> providers) {
+			return (dataSource) -> providers.orderedStream()
+				.flatMap((provider) -> Stream.ofNullable(provider.getDataSourcePoolMetadata(dataSource)))
+				.findFirst()
+				.map(DataSourcePoolMetadata::getMax)
+				.orElse(null);
+		}
+
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnMissingBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
 	@Import(ClusterWatchdogConfiguration.class)
@@ -136,15 +169,33 @@ public final class ClusterEntitiesAutoConfiguration {
 			return lifecycle(ShutdownStage.SAVING, early, node, context);
 		}
 
+		@Bean
+		@Conditional(OnEntityCondition.class)
+		ScheduledRunsLifecycle clusterLocalScheduledRunsLifecycle(EntityNode node,
+				ConfigurableApplicationContext context) {
+			return new ScheduledRunsLifecycle(node, context,
+					() -> firstOf(context, "clusterboot.shutdown-work-timeout", "clusterboot.shutdown-timeout",
+							"spring.lifecycle.timeout-per-shutdown-phase")
+						.orElseGet(() -> new LifecycleProperties().getTimeoutPerShutdownPhase()),
+					() -> leaveTimeout(context));
+		}
+
 		private static LocalEntityLifecycle lifecycle(ShutdownStage stage, boolean enabled, EntityNode node,
 				ConfigurableApplicationContext context) {
-			return new LocalEntityLifecycle(stage, enabled, node, context,
-					() -> Stream.of("clusterboot.leave-timeout", "clusterboot.shutdown-timeout")
-						.map((name) -> Binder.get(context.getEnvironment()).bind(name, Duration.class))
-						.filter(BindResult::isBound)
-						.map(BindResult::get)
-						.findFirst()
-						.orElseGet(() -> ClusterSettings.builder().build().shutdownTimeout()));
+			return new LocalEntityLifecycle(stage, enabled, node, context, () -> leaveTimeout(context));
+		}
+
+		private static Duration leaveTimeout(ConfigurableApplicationContext context) {
+			return firstOf(context, "clusterboot.leave-timeout", "clusterboot.shutdown-timeout")
+				.orElseGet(() -> ClusterSettings.builder().build().shutdownTimeout());
+		}
+
+		private static Optional<Duration> firstOf(ConfigurableApplicationContext context, String... properties) {
+			return Stream.of(properties)
+				.map((name) -> Binder.get(context.getEnvironment()).bind(name, Duration.class))
+				.filter(BindResult::isBound)
+				.map(BindResult::get)
+				.findFirst();
 		}
 
 	}

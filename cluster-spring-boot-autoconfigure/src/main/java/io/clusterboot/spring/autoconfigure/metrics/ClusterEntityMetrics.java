@@ -5,6 +5,7 @@ import java.util.function.ToDoubleFunction;
 
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.entities.protocol.EntityStatistics.Listed;
+import io.clusterboot.internal.entities.protocol.EntityStatistics.Runs;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -49,6 +50,19 @@ final class ClusterEntityMetrics implements MeterBinder {
 				gauge("listed", ofList(Listed::ids), "Ids that are always on, in the shards of this node");
 				gauge("failing", ofList(Listed::failing), "Listed ids that have failed at least twice in a row");
 			}
+			if (this.entities.isScheduled(this.type)) {
+				counter("runs.failed", ofRuns(Runs::failed),
+						"Scheduled runs that have thrown an exception or have rolled back");
+				counter("runs.skipped", ofRuns((runs) -> runs.skipped().count()),
+						"Cron runs that could not start before the next one was due");
+				counter("runs.lost", ofRuns((runs) -> runs.lost().count()),
+						"Cron runs that may not have taken place, as after a crash");
+			}
+		}
+
+		/** A type whose schedules are all disabled has no runs. */
+		private static ToDoubleFunction<EntityStatistics> ofRuns(ToDoubleFunction<Runs> value) {
+			return (statistics) -> (statistics.runs() != null) ? value.applyAsDouble(statistics.runs()) : 0;
 		}
 
 		private static ToDoubleFunction<EntityStatistics> ofList(ToDoubleFunction<Listed> value) {

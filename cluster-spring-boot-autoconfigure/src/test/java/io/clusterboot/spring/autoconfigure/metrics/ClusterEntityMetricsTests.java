@@ -27,7 +27,7 @@ class ClusterEntityMetricsTests {
 		given(this.entities.typeNames()).willReturn(List.of("Auction", "Room"));
 		new ClusterEntityMetrics(this.entities).bindTo(this.registry);
 		given(this.entities.statistics())
-			.willReturn(List.of(new EntityStatistics("Room", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, null)));
+			.willReturn(List.of(new EntityStatistics("Room", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, null, null)));
 		assertThat(values("Auction").values()).hasSize(10).containsOnly(0.0);
 		assertThat(values("Room"))
 			.isEqualTo(Map.of("clusterboot.entity.shards GAUGE", 1.0, "clusterboot.entity.instances GAUGE", 2.0,
@@ -44,9 +44,22 @@ class ClusterEntityMetricsTests {
 		new ClusterEntityMetrics(this.entities).bindTo(this.registry);
 		assertThat(values("Device").values()).hasSize(12).containsOnly(0.0);
 		given(this.entities.statistics()).willReturn(List.of(new EntityStatistics("Device", 1, 2, 3, 4, 5, 6, 7, 8, 9,
-				10, new EntityStatistics.Listed(12, 11, List.of()))));
+				10, new EntityStatistics.Listed(12, 11, List.of()), null)));
 		assertThat(values("Device")).containsEntry("clusterboot.entity.listed GAUGE", 12.0)
 			.containsEntry("clusterboot.entity.failing GAUGE", 11.0);
+	}
+
+	@Test
+	void typeWithAScheduleAlsoCountsTheRunsThatWentWrong() {
+		given(this.entities.typeNames()).willReturn(List.of("Tenant"));
+		given(this.entities.isScheduled("Tenant")).willReturn(true);
+		new ClusterEntityMetrics(this.entities).bindTo(this.registry);
+		given(this.entities.statistics()).willReturn(List
+			.of(new EntityStatistics("Tenant", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, null, new EntityStatistics.Runs(11, null,
+					new EntityStatistics.Missed(12, ""), new EntityStatistics.Missed(13, "")))));
+		assertThat(values("Tenant")).containsEntry("clusterboot.entity.runs.failed COUNTER", 11.0)
+			.containsEntry("clusterboot.entity.runs.skipped COUNTER", 12.0)
+			.containsEntry("clusterboot.entity.runs.lost COUNTER", 13.0);
 	}
 
 	private Map<String, Double> values(String type) {

@@ -2,6 +2,7 @@ package io.clusterboot.internal.assembly;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -111,6 +112,11 @@ public final class OwnershipServices implements AutoCloseable {
 		EntityRuntime entities = EntityRuntime.clustered(this.cluster, this.messenger, this.runtime,
 				this.ownership::owners, settings, executor, observer);
 		Duration timeout = this.shutdown.timeout();
+		this.shutdown.node().onShutdown(ShutdownStage.WORK, () -> {
+			// to wait for the runs here would delay the saving of all other entities
+			CompletableFuture<Void> unused = entities.stopRuns();
+			return CompletableFuture.completedFuture(null);
+		});
 		// the other half remains for the last calls and the passivation
 		this.shutdown.node()
 			.onShutdown(ShutdownStage.ENTITIES, () -> entities.drain(timeout.dividedBy(2)),
@@ -118,8 +124,15 @@ public final class OwnershipServices implements AutoCloseable {
 		return entities;
 	}
 
-	/** Lets entities begin their hand-over in the stage {@link ShutdownStage#SAVING}. */
+	/**
+	 * Lets entities begin their hand-over in the stage {@link ShutdownStage#SAVING}, and
+	 * those with schedules together with the jobs.
+	 */
 	public void saveEarly(EntityRuntime entities) {
+		this.shutdown.node().onShutdown(ShutdownStage.WORK, () -> {
+			entities.handOverScheduled();
+			return CompletableFuture.completedFuture(null);
+		});
 		Duration timeout = this.shutdown.timeout();
 		this.shutdown.node()
 			.onShutdown(ShutdownStage.SAVING, () -> entities.retire(timeout.dividedBy(2)),

@@ -69,7 +69,7 @@ public final class ShutdownSequence {
 		return this.node;
 	}
 
-	Duration timeout() {
+	public Duration timeout() {
 		return this.timeout;
 	}
 

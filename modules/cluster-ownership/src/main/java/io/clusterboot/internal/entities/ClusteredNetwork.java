@@ -72,6 +72,7 @@ final class ClusteredNetwork implements EntityNetwork {
 	ClusteredNetwork(ClusterRuntime cluster, Messenger messenger, OwnershipRuntime ownership,
 			Supplier<CompletableFuture<List<OwnedKey>>> owners) {
 		this.owners = owners;
+
 		this.cluster = cluster;
 		this.messenger = messenger;
 		this.ownership = ownership;
@@ -112,6 +113,11 @@ final class ClusteredNetwork implements EntityNetwork {
 	@Override
 	public Timing timing() {
 		return this.cluster.timing();
+	}
+
+	@Override
+	public int maxPayloadBytes() {
+		return this.ownership.maxPayloadBytes();
 	}
 
 	@Override
@@ -215,7 +221,7 @@ final class ClusteredNetwork implements EntityNetwork {
 
 	private static @Nullable Object onShardMessage(EntityHost host, IncomingMessage message) {
 		if (message.payload() instanceof EntityAnnouncement announcement) {
-			host.onAnnouncement(message.sender(), announcement.getType(), EntityWire.fromWire(announcement));
+			host.onAnnouncement(message.sender(), announcement.getType(), AnnouncementWire.fromWire(announcement));
 			return null;
 		}
 		return EntityWire.toWire(host.statistics());
@@ -224,7 +230,7 @@ final class ClusteredNetwork implements EntityNetwork {
 	@Override
 	public void announce(NodeId to, String type, ShardAnnouncement announcement) {
 		try {
-			this.messenger.tell(to, SHARDS_HANDLER, EntityWire.toWire(type, announcement), Map.of(), true,
+			this.messenger.tell(to, SHARDS_HANDLER, AnnouncementWire.toWire(type, announcement), Map.of(), true,
 					ClusteredNetwork::onNotAnnounced);
 		}
 		catch (UndeliveredException ex) {
@@ -262,6 +268,11 @@ final class ClusteredNetwork implements EntityNetwork {
 		@Override
 		public long token() {
 			return this.claim.token();
+		}
+
+		@Override
+		public long formerToken() {
+			return this.claim.formerToken();
 		}
 
 		@Override

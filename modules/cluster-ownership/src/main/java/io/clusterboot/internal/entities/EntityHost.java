@@ -15,8 +15,10 @@ import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.entities.protocol.Mailboxes;
 import io.clusterboot.internal.entities.protocol.Placement;
 import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.entities.protocol.ScheduledRun;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.Ticket;
+import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.feature.Alarm;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
@@ -51,6 +53,9 @@ final class EntityHost {
 	private final Watchdog watchdog;
 
 	private volatile boolean paused;
+
+	/** Completes when the scheduled runs have ended, after {@link #stopRuns}. */
+	private volatile CompletableFuture<Void> runsEnded = new CompletableFuture<>();
 
 	EntityHost(List<EntityType> types, EntityNetwork network, EntitySettings settings, Executor executor,
 			@Nullable MessageObserver observer, NodeServices node, Timer timer) {
@@ -109,6 +114,8 @@ final class EntityHost {
 			}
 			completeIf(this.types.values().stream().allMatch(TypeHost::isRetired), this.retired);
 			completeIf(drained, this.drained);
+			CompletableFuture<Void> runs = this.runsEnded;
+			completeIf(this.workers.read(this.workers.mailboxes::haveRunsEnded), runs);
 		}
 		catch (RuntimeException | Error ex) {
 			this.workers.onInternalFailure(ex);
@@ -148,6 +155,39 @@ final class EntityHost {
 	/** Hands the types that are always on over, as on standby, or takes them again. */
 	void setPaused(boolean paused) {
 		this.paused = paused;
+		wake();
+	}
+
+	/** Lets scheduled runs begin. */
+	void startRuns() {
+		this.workers.run((now) -> this.workers.mailboxes.allowRuns(true, now));
+		this.runsEnded = new CompletableFuture<>();
+	}
+
+	/** Lets no further run begin, and completes when the present ones have ended. */
+	CompletableFuture<Void> stopRuns() {
+		this.workers.run((now) -> this.workers.mailboxes.allowRuns(false, now));
+		return this.runsEnded;
+	}
+
+	/** Interrupts the scheduled runs, and returns how many there are. */
+	int interruptRuns() {
+		return this.workers.call((now) -> {
+			List<Turn> runs = this.workers.mailboxes.runningTurns()
+				.stream()
+				.filter((turn) -> turn.kind() == Turn.Kind.CALL && turn.call() instanceof ScheduledRun)
+				.toList();
+			runs.forEach(Turn::interruptThread);
+			return runs.size();
+		});
+	}
+
+	/** See {@link Placement#stop}. It concerns only the types with schedules. */
+	void handOverScheduled() {
+		this.workers.run((now) -> this.types.values()
+			.stream()
+			.filter((host) -> !host.type.rules().isEmpty())
+			.forEach((host) -> host.placement.stop(now)));
 		wake();
 	}
 

@@ -2,7 +2,6 @@ package io.clusterboot.internal.entities;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -12,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.entities.EntityTimer;
-import io.clusterboot.internal.entities.protocol.ListedId;
 import io.clusterboot.internal.entities.protocol.Mailbox;
+import io.clusterboot.internal.entities.protocol.ScheduledRun;
 import io.clusterboot.internal.logging.Printable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -39,9 +38,6 @@ final class EntityInstance implements EntityContext {
 
 	/** Null until the first timer. The lock of the workers guards it. */
 	private @Nullable Map<Timer, ScheduledFuture<?>> timers;
-
-	/** The runs of its schedules. Only turns use it. */
-	private List<ScheduledRun> runs = List.of();
 
 	private boolean destroyed;
 
@@ -77,17 +73,8 @@ final class EntityInstance implements EntityContext {
 		}
 	}
 
-	/** Continues the schedules of an id that is always on. */
-	void startSchedules(ListedId listed) {
-		if (listed.schedules == null) {
-			listed.schedules = Objects.requireNonNull(this.type.listing())
-				.schedules()
-				.stream()
-				.map((schedule) -> new ScheduledRun(schedule, this.workers))
-				.toArray(ScheduledRun[]::new);
-		}
-		this.runs = List.of((ScheduledRun[]) listed.schedules);
-		this.runs.forEach((run) -> run.plan(this));
+	void run(ScheduledRun run) throws Exception {
+		Objects.requireNonNull(this.type.listing()).schedules().get(run.index()).run(entity());
 	}
 
 	void passivate() {
@@ -102,7 +89,7 @@ final class EntityInstance implements EntityContext {
 	}
 
 	void destroy() {
-		this.runs.forEach(ScheduledRun::cancel);
+
 		this.workers.run((now) -> {
 			this.destroyed = true;
 			int dropped = cancelTimers();

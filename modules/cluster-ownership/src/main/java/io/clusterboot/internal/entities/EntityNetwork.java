@@ -12,6 +12,7 @@ import io.clusterboot.internal.entities.protocol.ShardLock;
 import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.time.Timing;
+import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,10 @@ interface EntityNetwork {
 	/** Returns the model of time of this node. */
 	default Timing timing() {
 		return new Timing(ClusterSettings.builder().build());
+	}
+
+	default int maxPayloadBytes() {
+		return MessagingSettings.DEFAULT.maxPayloadBytes();
 	}
 
 	/** Whether only the end of a split can give a shard a host that this node reaches. */

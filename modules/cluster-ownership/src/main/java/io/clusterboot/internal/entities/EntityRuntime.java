@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.NodeId;
@@ -124,7 +125,20 @@ public final class EntityRuntime implements AutoCloseable {
 			this.host = host;
 			host.start();
 			Loggers.ENTITIES.info("Hosting entities: {}", String.join(", ", names));
+			types.forEach(this::checkConcurrency);
 		}
+	}
+
+	private void checkConcurrency(EntityType type) {
+		int calls = this.settings.limits().calls();
+		type.rules()
+			.stream()
+			.flatMap((rule) -> Stream.ofNullable(rule.limit()))
+			.filter((limit) -> limit.resource().equals(type.name()) && limit.runs() > calls)
+			.findFirst()
+			.ifPresent((limit) -> Loggers.ENTITIES.warn(
+					"concurrentRuns is too high: {} allows {} runs at once, but only {} get a thread. Raise clusterboot.entities.concurrency",
+					type.name(), limit.runs(), calls));
 	}
 
 	/**
@@ -163,6 +177,45 @@ public final class EntityRuntime implements AutoCloseable {
 		}
 	}
 
+	/** Lets scheduled runs begin. Call it after {@link #host}. */
+	public synchronized void startRuns() {
+		EntityHost host = this.host;
+		if (host != null) {
+			host.startRuns();
+		}
+	}
+
+	/**
+	 * Lets no further scheduled run begin.
+	 * @return completes when the present ones have ended
+	 */
+	public synchronized CompletableFuture<Void> stopRuns() {
+		EntityHost host = this.host;
+		return (host != null) ? host.stopRuns() : CompletableFuture.completedFuture(null);
+	}
+
+	/** Interrupts the scheduled runs that have not ended within a timeout. */
+	public void interruptRuns(Duration timeout) {
+		EntityHost host = this.host;
+		int runs = (host != null) ? host.interruptRuns() : 0;
+		if (runs > 0) {
+			Loggers.ENTITIES
+				.warn("Scheduled runs of entities have not ended within {} ms (clusterboot.shutdown-work-timeout). "
+						+ "The remaining {} are interrupted", timeout.toMillis(), runs);
+		}
+	}
+
+	/**
+	 * Hands the types with schedules to other members for good, as far as there are any.
+	 * Each shard moves when its runs have ended.
+	 */
+	public void handOverScheduled() {
+		EntityHost host = this.host;
+		if (host != null) {
+			host.handOverScheduled();
+		}
+	}
+
 	/** Returns the state of each type that this node hosts. */
 	public List<EntityStatistics> statistics() {
 		EntityHost host = this.host;
@@ -186,7 +239,8 @@ public final class EntityRuntime implements AutoCloseable {
 	/** Reports that the shutdown continues before all entities have retired. */
 	public void onRetiringLate(Duration timeout) {
 		Loggers.ENTITIES.info(
-				"Entities are still busy after {} ms. The shutdown continues, and gives them that time again before it interrupts them",
+				"Entities are still busy after {} ms. The shutdown continues, and gives them that time again before it interrupts them. "
+						+ "A scheduled run gets the time of clusterboot.shutdown-work-timeout",
 				timeout.toMillis());
 	}
 

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import io.clusterboot.entities.EntityDeadlines;
 import io.clusterboot.entities.EntityIds;
 import io.clusterboot.entities.EntityLifecycle;
+import io.clusterboot.internal.entities.protocol.RunRule;
 import io.clusterboot.internal.logging.Printable;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,12 @@ public record EntityType(String name, Duration idleTimeout, @Nullable Duration m
 	public EntityType with(@Nullable Listing listing) {
 		return new EntityType(this.name, this.idleTimeout, this.maxCallTime, this.create, this.destroy, this.methods,
 				this.deadlines, listing);
+	}
+
+	/** Returns the schedules of its listed ids. */
+	List<RunRule> rules() {
+		return (this.listing != null) ? this.listing.schedules().stream().map(EntitySchedule::rule).toList()
+				: List.of();
 	}
 
 	/**

@@ -1,20 +1,16 @@
 package io.clusterboot.internal.entities;
 
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.entities.protocol.Call;
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.entities.protocol.Reply;
-import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
-import io.clusterboot.internal.entities.protocol.Shards;
 import io.clusterboot.internal.entities.protocol.Ticket;
-import io.clusterboot.internal.entities.v1.EntityAnnouncement;
 import io.clusterboot.internal.entities.v1.EntityArgument;
 import io.clusterboot.internal.entities.v1.EntityName;
 import io.clusterboot.internal.entities.v1.EntityReport;
@@ -25,7 +21,7 @@ import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
 
-/** Converts between the types of entities and their messages on the wire. */
+/** Converts between calls, replies and statistics and their messages on the wire. */
 final class EntityWire {
 
 	private EntityWire() {
@@ -121,30 +117,6 @@ final class EntityWire {
 		}
 	}
 
-	static EntityAnnouncement toWire(String type, ShardAnnouncement announcement) {
-		ShardAnnouncement.Content content = announcement.content();
-		return EntityAnnouncement.newBuilder()
-			.setType(type)
-			.setVersion(announcement.version())
-			.setSeen(announcement.seen())
-			.setUnconfirmed(announcement.unconfirmed())
-			.setRefusing(content.refusing())
-			.setHeld(ByteString.copyFrom(content.held().toByteArray()))
-			.setOffered(ByteString.copyFrom(content.offered().toByteArray()))
-			.setAccepted(ByteString.copyFrom(content.accepted().toByteArray()))
-			.build();
-	}
-
-	static ShardAnnouncement fromWire(EntityAnnouncement wire) {
-		return new ShardAnnouncement(wire.getVersion(), wire.getSeen(), wire.getUnconfirmed(),
-				new ShardAnnouncement.Content(wire.getRefusing(), shards(wire.getHeld()), shards(wire.getOffered()),
-						shards(wire.getAccepted())));
-	}
-
-	private static BitSet shards(ByteString bits) {
-		return BitSet.valueOf(bits.asReadOnlyByteBuffer()).get(0, Shards.COUNT);
-	}
-
 	static EntityReport toWire(List<EntityStatistics> statistics) {
 		EntityReport.Builder report = EntityReport.newBuilder();
 		for (EntityStatistics type : statistics) {
@@ -169,6 +141,9 @@ final class EntityWire {
 						.setFailures(example.failures())
 						.setCause(example.cause())));
 			}
+			if (type.runs() != null) {
+				wire.setRuns(toWire(type.runs()));
+			}
 			report.addTypes(wire);
 		}
 		return report.build();
@@ -180,8 +155,32 @@ final class EntityWire {
 			.map((type) -> new EntityStatistics(type.getType(), type.getShards(), type.getEntities(), type.getQueued(),
 					type.getActivations(), type.getPassivations(), type.getDiscards(), type.getRejections(),
 					type.getShardsMoved(), type.getShardsLost(), type.getTimersDropped(),
-					type.hasListed() ? listedOf(type) : null))
+					type.hasListed() ? listedOf(type) : null, type.hasRuns() ? fromWire(type.getRuns()) : null))
 			.toList();
+	}
+
+	private static EntityTypeReport.Runs toWire(EntityStatistics.Runs runs) {
+		EntityTypeReport.Runs.Builder wire = EntityTypeReport.Runs.newBuilder()
+			.setFailed(runs.failed())
+			.setSkipped(runs.skipped().count())
+			.setLost(runs.lost().count());
+		EntityStatistics.FailedRun last = runs.lastFailure();
+		if (last != null) {
+			wire.setLastFailure(EntityTypeReport.FailedRun.newBuilder()
+				.setId(last.id())
+				.setMethod(last.method())
+				.setDue(last.due().toEpochMilli())
+				.setCause(last.cause()));
+		}
+		return wire.build();
+	}
+
+	private static EntityStatistics.Runs fromWire(EntityTypeReport.Runs wire) {
+		EntityTypeReport.FailedRun last = wire.getLastFailure();
+		return new EntityStatistics.Runs(wire.getFailed(),
+				wire.hasLastFailure() ? new EntityStatistics.FailedRun(last.getId(), last.getMethod(),
+						Instant.ofEpochMilli(last.getDue()), last.getCause()) : null,
+				new EntityStatistics.Missed(wire.getSkipped(), ""), new EntityStatistics.Missed(wire.getLost(), ""));
 	}
 
 	private static EntityStatistics.Listed listedOf(EntityTypeReport type) {

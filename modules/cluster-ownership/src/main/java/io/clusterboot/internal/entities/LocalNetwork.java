@@ -95,6 +95,11 @@ final class LocalNetwork implements EntityNetwork {
 	private record UncontestedLock(long token) implements ShardLock {
 
 		@Override
+		public long formerToken() {
+			return this.token;
+		}
+
+		@Override
 		public boolean isHeld() {
 			return true;
 		}

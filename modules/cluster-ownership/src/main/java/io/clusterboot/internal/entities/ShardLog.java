@@ -1,13 +1,22 @@
 package io.clusterboot.internal.entities;
 
+import java.util.Objects;
+
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.entities.protocol.Shards;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
+import org.slf4j.event.Level;
 
-/** Logs what has happened to the shards of a type, in one line for each burst. */
+/**
+ * Logs what has happened to the shards and the runs of a type, in one line for each
+ * burst.
+ */
 final class ShardLog {
 
 	private static final long QUIET_MS = 1000;
+
+	private final Notices notices;
 
 	private EntityStatistics logged;
 
@@ -15,7 +24,8 @@ final class ShardLog {
 
 	private long changedAt = Long.MIN_VALUE;
 
-	ShardLog(EntityStatistics initial) {
+	ShardLog(EntityStatistics initial, Notices notices) {
+		this.notices = notices;
 		this.logged = initial;
 		this.last = initial;
 	}
@@ -50,8 +60,27 @@ final class ShardLog {
 			Loggers.ENTITIES.info("Entities that are always on: this member now has {} ids of type {}",
 					present.listed().ids(), present.type());
 		}
+		if (present.runs() != null) {
+			logRuns(present.type(), present.runs(), Objects.requireNonNull(this.logged.runs()));
+		}
 		this.logged = present;
 		return Long.MAX_VALUE;
+	}
+
+	private void logRuns(String type, EntityStatistics.Runs present, EntityStatistics.Runs before) {
+		if (present.lost().count() > before.lost().count()) {
+			Loggers.ENTITIES.warn(
+					"Cron runs may be lost: {} of type {}, such as {}. Their ids have changed their member without a record of these runs, "
+							+ "as after a crash. They are not repeated, so check whether they have taken place",
+					present.lost().count() - before.lost().count(), type, present.lost().example());
+		}
+		if (present.skipped().count() > before.skipped().count()) {
+			this.notices.log(Level.WARN, "entities.runs-skipped", type, "Cron runs skipped: "
+					+ (present.skipped().count() - before.skipped().count()) + " of type " + type + ", such as "
+					+ present.skipped().example()
+					+ ". They could not start before the next run was due, as their ids were moving, failing or waiting for their turn. "
+					+ "If this persists, lengthen the schedule, or raise concurrentRuns in @ClusterEntity", null);
+		}
 	}
 
 }

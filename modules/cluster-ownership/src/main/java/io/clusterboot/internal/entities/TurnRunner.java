@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.internal.entities.protocol.ListedId;
 import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.entities.protocol.ScheduledRun;
 import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
@@ -62,12 +63,17 @@ final class TurnRunner {
 	}
 
 	private static Outcome runOwn(Turn turn, EntityInstance instance) throws Exception {
-		if (turn.call() instanceof ListedId listed) {
-			instance.startSchedules(listed);
+		if (turn.call() instanceof ListedId) {
+			// a wake-up has only had to cause the activation
 			return SOUND;
 		}
 		enterAlone(turn);
-		((OwnWork) turn.call()).run(instance);
+		if (turn.call() instanceof ScheduledRun run) {
+			instance.run(run);
+		}
+		else {
+			((OwnWork) turn.call()).run(instance);
+		}
 		return end(turn);
 	}
 

@@ -1,8 +1,11 @@
 package io.clusterboot.internal.entities;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -17,6 +20,8 @@ import io.clusterboot.internal.entities.protocol.Mailbox;
 import io.clusterboot.internal.entities.protocol.Placement;
 import io.clusterboot.internal.entities.protocol.RangeGate;
 import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.entities.protocol.RunScheduler;
+import io.clusterboot.internal.entities.protocol.ScheduledRun;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
 import io.clusterboot.internal.entities.protocol.Ticket;
@@ -32,9 +37,10 @@ import org.slf4j.event.Level;
 
 /**
  * One type at an {@link EntityHost}. It passes the calls of the type to their mailboxes,
- * connects its {@link Placement} to the network, and polls its ids and its deadlines.
+ * connects its {@link Placement} to the network and its schedules to the clock, and polls
+ * its ids and its deadlines.
  */
-final class TypeHost implements Placement.Output, RangeGate.Output, DeadlineWaker.Target {
+final class TypeHost implements Placement.Output, RangeGate.Output, RunScheduler.Output, DeadlineWaker.Target {
 
 	final EntityType type;
 
@@ -86,9 +92,10 @@ final class TypeHost implements Placement.Output, RangeGate.Output, DeadlineWake
 		this.reader = (listing != null) ? new IdReader(type.name(), listing, this::onList, this.notices) : null;
 		this.gate = (listing != null && listing.ids() instanceof EntityIds.Range range
 				&& network instanceof ClusteredNetwork) ? new RangeGate(type.name(), range.size(), this) : null;
-		this.state = workers.mailboxes.addType(type.name(), TimeUnit.MILLISECONDS.convert(type.idleTimeout()),
-				listing != null);
-		this.shardLog = new ShardLog(this.state.statistics());
+		long idleMs = TimeUnit.MILLISECONDS.convert(type.idleTimeout());
+		this.state = type.rules().isEmpty() ? workers.mailboxes.addType(type.name(), idleMs, listing != null)
+				: workers.mailboxes.addType(type.name(), idleMs, type.rules(), this);
+		this.shardLog = new ShardLog(this.state.statistics(), this.notices);
 		this.placement = new Placement(this.state, workers.mailboxes, network.hosts(type.name()), network.timing(),
 				this.gate, this, Timer.now());
 	}
@@ -260,6 +267,22 @@ final class TypeHost implements Placement.Output, RangeGate.Output, DeadlineWake
 	@Override
 	public void send(NodeId to, ShardAnnouncement announcement) {
 		this.workers.later.execute(() -> this.network.announce(to, this.type.name(), announcement));
+	}
+
+	@Override
+	public int maxPayloadBytes() {
+		return this.network.maxPayloadBytes();
+	}
+
+	@Override
+	public Instant wallTime() {
+		return Instant.now();
+	}
+
+	@Override
+	public Future<?> setAlarm(ScheduledRun run, Duration delay) {
+		return this.workers.timer.schedule(() -> this.workers.run((now) -> this.workers.mailboxes.onAlarm(run)),
+				TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
 	}
 
 	@Override

@@ -131,9 +131,9 @@ public final class Timetable {
 	 * @return the last run that is left out because this one took long; null for none
 	 */
 	public @Nullable Instant end(RunLedger ledger, Instant due, Duration duration) {
-		RunRecord record = this.policy.withRun(ledger.get(this.schedule), due, now(), Progress.ENDED);
+
 		Instant overrun = this.policy.lastOverrun(due, duration);
-		ledger.set(this.schedule, (overrun != null) ? record.withSince(overrun) : record);
+		ledger.set(this.schedule, this.policy.afterRun(ledger.get(this.schedule), due, overrun, now()));
 		return overrun;
 	}
 

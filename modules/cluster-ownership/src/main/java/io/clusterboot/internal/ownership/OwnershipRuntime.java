@@ -332,7 +332,12 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 		}
 	}
 
+	public int maxPayloadBytes() {
+		return this.capacity.maxPayloadBytes();
+	}
+
 	@Override
+
 	Notices notices() {
 		return this.cluster.services().notices();
 	}

@@ -83,7 +83,7 @@ class AlwaysOnTests {
 	@Test
 	@Tag("slow")
 	void workersWithABacklogMoveToANewMember() {
-		forSeeds(1, 3, range(16).andThen((entities) -> entities.runMs = 4000), () -> {
+		forSeeds(1, 3, range(16).andThen((entities) -> entities.keepBusy(4000)), () -> {
 			assertThat(loads()).containsExactlyInAnyOrder(6, 5, 5);
 			assertThat(this.entities.running()).allMatch((process) -> process.postponed == 0);
 		});
@@ -155,7 +155,7 @@ class AlwaysOnTests {
 	@Test
 	@Tag("slow")
 	void aRunThatHangsHardlyDelaysTheOtherIdsOfItsShard() {
-		forSeeds(1, 3, listOf(2000).andThen((entities) -> entities.runMs = 3_600_000), () -> {
+		forSeeds(1, 3, listOf(2000).andThen((entities) -> entities.keepBusy(3_600_000)), () -> {
 			assertThat(this.entities.running().stream().mapToInt((process) -> process.postponed).sum())
 				.isGreaterThan(10);
 			assertThat(active()).isEqualTo(2000);

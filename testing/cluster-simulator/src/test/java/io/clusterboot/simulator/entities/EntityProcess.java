@@ -1,7 +1,9 @@
 package io.clusterboot.simulator.entities;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -11,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -20,7 +24,6 @@ import io.clusterboot.NodeId;
 import io.clusterboot.entities.EntityIds;
 import io.clusterboot.internal.entities.protocol.Call;
 import io.clusterboot.internal.entities.protocol.CallOrder;
-import io.clusterboot.internal.entities.protocol.Chore;
 import io.clusterboot.internal.entities.protocol.HostedType;
 import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.protocol.IdList;
@@ -31,12 +34,15 @@ import io.clusterboot.internal.entities.protocol.Placement;
 import io.clusterboot.internal.entities.protocol.RangeGate;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Routes;
+import io.clusterboot.internal.entities.protocol.RunScheduler;
+import io.clusterboot.internal.entities.protocol.ScheduledRun;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
 import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.ownership.Message;
 import io.clusterboot.internal.ownership.ProcessWatch;
+import io.clusterboot.internal.ownership.ShardClaim;
 import io.clusterboot.internal.time.Timing;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.ownership.OwnedKey;
@@ -44,7 +50,7 @@ import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 
 /** A process that hosts and calls entities. It checks the invariants at each turn. */
-final class EntityProcess implements Placement.Output, RangeGate.Output {
+final class EntityProcess implements Placement.Output, RangeGate.Output, RunScheduler.Output {
 
 	private static final long TICK_MS = 25;
 
@@ -92,6 +98,9 @@ final class EntityProcess implements Placement.Output, RangeGate.Output {
 
 	private final long number;
 
+	/** Clocks differ by less than a second. */
+	private final long clockOffset;
+
 	final Placement placement;
 
 	private boolean waking;
@@ -106,6 +115,8 @@ final class EntityProcess implements Placement.Output, RangeGate.Output {
 
 	private boolean left;
 
+	private long retireAt = Long.MAX_VALUE;
+
 	EntityProcess(SimulatedNode node, EntitySimulation simulation) {
 		this.node = node;
 		this.simulation = simulation;
@@ -116,11 +127,15 @@ final class EntityProcess implements Placement.Output, RangeGate.Output {
 		this.size = simulation.size;
 		this.limits = simulation.isAlwaysOn() ? MailboxLimits.DEFAULT : LIMITS;
 		this.mailboxes = new Mailboxes(this.limits, this::wake);
-		this.type = this.mailboxes.addType(EntitySimulation.TYPE, 5000, simulation.isAlwaysOn());
+		this.type = simulation.rules.isEmpty()
+				? this.mailboxes.addType(EntitySimulation.TYPE, 5000, simulation.isAlwaysOn())
+				: this.mailboxes.addType(EntitySimulation.TYPE, 5000, simulation.rules, this);
+		this.clockOffset = simulation.rules.isEmpty() ? 0 : simulation.random.nextInt(-400, 400);
 		this.gate = (this.size > 0) ? new RangeGate(EntitySimulation.TYPE, this.size, this) : null;
 		this.placement = new Placement(this.type, this.mailboxes, this.hosts,
 				new Timing(ClusterSettings.builder().build()), this.gate, this, now());
 		if (simulation.isAlwaysOn()) {
+			this.mailboxes.allowRuns(true, now());
 			after(TICK_MS, this::readList);
 		}
 		node.setBeforeLeaving((leave) -> this.leave = leave);
@@ -220,6 +235,15 @@ final class EntityProcess implements Placement.Output, RangeGate.Output {
 				callFromAThread();
 			}
 		}
+		else if (this.type.statistics().runs() != null && this.retireAt == Long.MAX_VALUE) {
+			this.mailboxes.allowRuns(false, now());
+			this.placement.stop(now());
+			// the web server finishes its requests meanwhile
+			this.retireAt = now() + this.simulation.random.nextInt(2) * 3000L;
+		}
+		else if (this.retireAt != Long.MAX_VALUE && now() < this.retireAt) {
+			wake();
+		}
 		else if (this.openCalls > 0 || !this.placement.isRetired()) {
 			this.placement.retire(8000, now());
 			wake();
@@ -296,7 +320,9 @@ final class EntityProcess implements Placement.Output, RangeGate.Output {
 		SplittableRandom random = this.simulation.random;
 		String id = turn.mailbox().id();
 		turn.interruptWith(() -> after(random.nextInt(1400), () -> end(turn)));
-		if (turn.kind() == Turn.Kind.CALL && turn.call() instanceof Run) {
+		if (turn.kind() == Turn.Kind.CALL && turn.call() instanceof ScheduledRun) {
+			require(this.retireAt == Long.MAX_VALUE, "a run begins after the stop", id);
+			this.simulation.runs.computeIfAbsent(id, (first) -> new ArrayList<>()).add(wallTime().toEpochMilli());
 			after(this.simulation.runMs, () -> end(turn));
 			return;
 		}
@@ -344,15 +370,12 @@ final class EntityProcess implements Placement.Output, RangeGate.Output {
 					.accept(turn.isAborted() ? new Reply.Undelivered(Reason.STOPPED, "interrupted", true)
 							: new Reply.Value(null));
 			}
-			else if (turn.kind() == Turn.Kind.CALL) {
-				if (this.simulation.runMs > 0) {
-					this.mailboxes.onTimer(turn.mailbox(), turn.instance(), new Run(), now());
-				}
-			}
-			else if (turn.kind() != Turn.Kind.ACTIVATE) {
+			else if (turn.kind() == Turn.Kind.PASSIVATE || turn.kind() == Turn.Kind.DISCARD) {
 				this.instances.remove(turn.mailbox().id());
 			}
-			this.mailboxes.onEnded(turn, null, now());
+			boolean fails = turn.kind() == Turn.Kind.CALL && turn.call() instanceof ScheduledRun
+					&& this.simulation.fails.test(this.node, turn.mailbox().id());
+			this.mailboxes.onEnded(turn, fails ? new Reply.Failure("IOException", "disk full") : null, now());
 		}
 	}
 
@@ -365,7 +388,7 @@ final class EntityProcess implements Placement.Output, RangeGate.Output {
 
 	@Override
 	public ShardLock claim(String name) {
-		return this.locks.claim(name);
+		return this.locks.claim(ShardClaim.PREFIX + name);
 	}
 
 	@Override
@@ -407,6 +430,12 @@ final class EntityProcess implements Placement.Output, RangeGate.Output {
 	public void send(NodeId to, ShardAnnouncement announcement) {
 		NodeId self = this.node.id();
 		this.simulation.announcements++;
+		ShardAnnouncement.Listed listed = announcement.content().listed();
+		require(listed == null || listed.handed()
+			.stream()
+			.flatMap((handed) -> handed.times().owed().stream())
+			.mapToLong((owed) -> (long) Long.BYTES * owed.ids().size())
+			.sum() < maxPayloadBytes(), "an announcement is too large", to);
 		this.simulation.sendUnreliably(this.node, to, (target) -> {
 			target.placement.onAnnouncement(self, announcement, target.now());
 			target.wake();
@@ -414,18 +443,29 @@ final class EntityProcess implements Placement.Output, RangeGate.Output {
 	}
 
 	@Override
-	public void onMovePostponed(Mailbox busy) {
-		this.postponed++;
+	public int maxPayloadBytes() {
+		return this.simulation.maxPayloadBytes;
 	}
 
-	/** The run of a worker with a backlog, which the next one follows at once. */
-	private record Run() implements Chore {
+	@Override
+	public Instant wallTime() {
+		return Instant.ofEpochMilli(this.simulation.cluster.now() + this.clockOffset);
+	}
 
-		@Override
-		public boolean mayWait() {
-			return true;
-		}
+	@Override
+	public Future<?> setAlarm(ScheduledRun run, Duration delay) {
+		CompletableFuture<Void> alarm = new CompletableFuture<>();
+		after(delay.toMillis(), () -> {
+			if (alarm.complete(null)) {
+				this.mailboxes.onAlarm(run);
+			}
+		});
+		return alarm;
+	}
 
+	@Override
+	public void onMovePostponed(Mailbox busy) {
+		this.postponed++;
 	}
 
 	private record Queued(EntityProcess host, SimulatedCall call, Ticket ticket, long deadline,

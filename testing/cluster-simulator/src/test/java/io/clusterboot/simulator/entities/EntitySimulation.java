@@ -1,5 +1,6 @@
 package io.clusterboot.simulator.entities;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -9,11 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.protocol.RunRule;
+import io.clusterboot.internal.jobs.schedule.IntervalPolicy;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import io.clusterboot.simulator.cluster.SimulationListener;
@@ -64,8 +68,25 @@ final class EntitySimulation implements SimulationListener {
 	/** The size of the range of the processes that start from now on; 0 for none. */
 	int size;
 
-	/** How long the runs of a listed id take, which follow each other; 0 for none. */
+	/** The schedules of the listed ids. */
+	List<RunRule> rules = List.of();
+
+	/** How long each of their runs takes. */
 	long runMs;
+
+	/** When the runs of each id have started. */
+	final Map<String, List<Long>> runs = new HashMap<>();
+
+	/** Whether the run of an id fails at a node. */
+	BiPredicate<SimulatedNode, String> fails = (node, id) -> false;
+
+	/** False stands for a leader of a released version. */
+	boolean namesFormerHolders = true;
+
+	int maxPayloadBytes = 1 << 20;
+
+	/** All processes, also those that have ended. */
+	final List<EntityProcess> history = new ArrayList<>();
 
 	/** A node whose messages to the leader about locks and shards are lost. */
 	SimulatedNode withoutLeader;
@@ -78,6 +99,12 @@ final class EntitySimulation implements SimulationListener {
 		this.cluster = cluster;
 		this.random = new SplittableRandom(~cluster.setup().seed());
 		cluster.listen(this);
+	}
+
+	/** Gives each id a backlog, so that its runs follow each other. */
+	void keepBusy(long runMs) {
+		this.rules = List.of(new RunRule("work", new IntervalPolicy(false, Duration.ofMillis(1), Duration.ZERO), null));
+		this.runMs = runMs;
 	}
 
 	boolean isAlwaysOn() {
@@ -121,6 +148,7 @@ final class EntitySimulation implements SimulationListener {
 	@Override
 	public void onStarted(SimulatedNode node) {
 		this.processes.put(node, new EntityProcess(node, this));
+		this.history.add(process(node));
 	}
 
 	@Override

@@ -74,6 +74,8 @@ final class SimulatedLocks {
 
 		private long token;
 
+		private long formerToken;
+
 		private boolean lost;
 
 		private Lock(long number) {
@@ -83,6 +85,7 @@ final class SimulatedLocks {
 		@Override
 		public void onGranted(Message.Grant grant) {
 			this.token = grant.token();
+			this.formerToken = SimulatedLocks.this.process.simulation.namesFormerHolders ? grant.formerToken() : 0;
 			SimulatedLocks.this.process.wake();
 		}
 
@@ -95,6 +98,11 @@ final class SimulatedLocks {
 		@Override
 		public long token() {
 			return this.token;
+		}
+
+		@Override
+		public long formerToken() {
+			return this.formerToken;
 		}
 
 		@Override

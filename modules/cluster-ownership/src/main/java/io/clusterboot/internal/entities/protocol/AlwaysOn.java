@@ -28,12 +28,7 @@ final class AlwaysOn {
 	 */
 	private static final long SOUND_MS = 10_000;
 
-	/** From this number of failures in a row, an id counts as failing. */
-	private static final int FAILING = 2;
-
 	private static final int MAX_EXAMPLES = 10;
-
-	private static final int MAX_CAUSE_LENGTH = 200;
 
 	/** Null until the list has been read. */
 	@Nullable IdList list;
@@ -133,11 +128,10 @@ final class AlwaysOn {
 	void onFailed(ListedId listed, Chore work, Reply failure, long now) {
 		dequeue(listed);
 		listed.wakeAt = now + listed.pauses.next(LONGEST_PAUSE_MS);
-		listed.failedRun = work.isScheduled() ? work : null;
-		String cause = (failure instanceof Reply.Failure thrown) ? thrown.type() + ": " + thrown.message()
-				: failure.toString();
-		listed.cause = cause.substring(0, Math.min(cause.length(), MAX_CAUSE_LENGTH));
-		if (++listed.failures >= FAILING) {
+		listed.failedRun = (work instanceof ScheduledRun) ? work : null;
+		listed.cause = EntityStatistics.causeOf(failure);
+		listed.failures++;
+		if (listed.isFailing()) {
 			this.failing.add(listed);
 		}
 		if (listed.state == ListedId.State.ASLEEP) {
@@ -166,10 +160,6 @@ final class AlwaysOn {
 		this.waking.remove(listed);
 		this.retrying.remove(listed);
 		this.soundAt.remove(listed);
-	}
-
-	boolean isFailing(ListedId listed) {
-		return this.failing.contains(listed);
 	}
 
 	EntityStatistics.Listed statistics(int ids) {

@@ -87,9 +87,10 @@ final class Candidacy {
 		return this.service != Service.ACTIVE || this.peers.hosts().standby();
 	}
 
-	/** Whether this host retires, and serves calls because no other one does. */
+	/** Whether this host stops or retires, and serves calls because no other one does. */
 	boolean isLastResort() {
-		return this.service == Service.RETIRING && this.candidates.isEmpty() && !this.peers.hosts().standby();
+		return (this.service == Service.STOPPING || this.service == Service.RETIRING) && this.candidates.isEmpty()
+				&& !this.peers.hosts().standby();
 	}
 
 	boolean isBarred() {
@@ -189,6 +190,9 @@ final class Candidacy {
 	enum Service {
 
 		ACTIVE,
+
+		/** See {@link Placement#stop}. */
+		STOPPING,
 
 		/** See {@link Placement#retire}. */
 		RETIRING,

@@ -3,16 +3,6 @@ package io.clusterboot.internal.entities.protocol;
 /** Work in a mailbox that has no caller. */
 public interface Chore extends Call {
 
-	/** Whether it is the run of a schedule, which is the same object each time. */
-	default boolean isScheduled() {
-		return false;
-	}
-
-	/** Whether the next host would run it anyway, so that it can wait for a move. */
-	default boolean mayWait() {
-		return false;
-	}
-
 	@Override
 	default int depth() {
 		return 0;

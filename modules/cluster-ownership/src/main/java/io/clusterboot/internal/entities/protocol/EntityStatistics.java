@@ -1,5 +1,6 @@
 package io.clusterboot.internal.entities.protocol;
 
+import java.time.Instant;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
@@ -19,10 +20,20 @@ import org.jspecify.annotations.Nullable;
  * @param shardsLost the shards whose entities were interrupted and discarded
  * @param timersDropped the timers whose instance ended before they ran
  * @param listed the ids that are always on; null for a type without a list
+ * @param runs their scheduled runs; null for a type without a schedule
  */
 public record EntityStatistics(String type, int shards, int entities, int queued, long activations, long passivations,
-		long discards, long rejections, long shardsMoved, long shardsLost, long timersDropped,
-		@Nullable Listed listed) {
+		long discards, long rejections, long shardsMoved, long shardsLost, long timersDropped, @Nullable Listed listed,
+		@Nullable Runs runs) {
+
+	private static final int MAX_CAUSE_LENGTH = 200;
+
+	/** Returns the type and the start of the message of a failure. */
+	static String causeOf(Reply failure) {
+		String cause = (failure instanceof Reply.Failure thrown) ? thrown.type() + ": " + thrown.message()
+				: failure.toString();
+		return cause.substring(0, Math.min(cause.length(), MAX_CAUSE_LENGTH));
+	}
 
 	/**
 	 * The listed ids in the shards of the host.
@@ -42,6 +53,45 @@ public record EntityStatistics(String type, int shards, int entities, int queued
 	 * @param cause the type and the message of the last one
 	 */
 	public record FailingId(String id, int failures, String cause) {
+	}
+
+	/**
+	 * What has gone wrong with the scheduled runs at the host.
+	 *
+	 * @param failed the runs that have thrown an exception or have rolled back
+	 * @param lastFailure the last of them; null for none
+	 * @param skipped the cron runs that could not start before the next one was due
+	 * @param lost the cron runs that may not have taken place, as their shard has moved
+	 * without its times
+	 */
+	public record Runs(long failed, @Nullable FailedRun lastFailure, Missed skipped, Missed lost) {
+	}
+
+	/**
+	 * A run that has failed.
+	 *
+	 * @param id its id, which is text of the application
+	 * @param method the name of its method
+	 * @param due when it was due
+	 * @param cause the type and the message of the exception
+	 */
+	public record FailedRun(String id, String method, Instant due, String cause) {
+	}
+
+	/**
+	 * Runs that were left out.
+	 *
+	 * @param count their number
+	 * @param example the last one, for the log of the host; empty at other members
+	 */
+	public record Missed(long count, String example) {
+
+		static final Missed NONE = new Missed(0, "");
+
+		Missed plus(int runs, String method, Instant due) {
+			return new Missed(this.count + runs, method + "() at " + due);
+		}
+
 	}
 
 }

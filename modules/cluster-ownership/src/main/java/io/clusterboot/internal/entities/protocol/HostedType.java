@@ -1,7 +1,6 @@
 package io.clusterboot.internal.entities.protocol;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 
 import io.clusterboot.internal.sharing.Finding;
@@ -26,6 +25,9 @@ public final class HostedType {
 
 	/** Null for a type without a list of ids. */
 	final @Nullable AlwaysOn alwaysOn;
+
+	/** Null for a type without a schedule. */
+	final @Nullable RunScheduler scheduler;
 
 	final Lane calls;
 
@@ -62,7 +64,9 @@ public final class HostedType {
 
 	long timersDropped;
 
-	HostedType(String name, long idleTimeoutMs, boolean alwaysOn, MailboxLimits limits) {
+	HostedType(String name, long idleTimeoutMs, boolean alwaysOn, @Nullable RunScheduler scheduler,
+			MailboxLimits limits) {
+		this.scheduler = scheduler;
 		this.alwaysOn = alwaysOn ? new AlwaysOn(limits.activations()) : null;
 		this.name = name;
 		this.idleTimeoutMs = idleTimeoutMs;
@@ -98,11 +102,11 @@ public final class HostedType {
 		String place = "Shard " + shard.number + switch (shard.state) {
 			case FREE, CLAIMING -> " is not granted yet";
 			case SERVING -> shard.lapsed ? " waits for its lease" : " is served here";
-			case FINISHING, PASSIVATING -> " is about to move";
+			case FINISHING, PASSIVATING, HANDING_OVER -> " is about to move";
 			case ABORTING -> " was lost";
 		};
 		ListedId listed = shard.listed.get(id);
-		if (listed != null && Objects.requireNonNull(this.alwaysOn).isFailing(listed)) {
+		if (listed != null && listed.isFailing()) {
 			// the cause may end within a secret, which only the end of a text reveals to
 			// a mask
 			return List.of(new Finding("failing",
@@ -130,7 +134,8 @@ public final class HostedType {
 		}
 		return new EntityStatistics(this.name, held, this.instances, queued, this.activations, this.passivations,
 				this.discards, this.rejections, this.shardsMoved, this.shardsLost, this.timersDropped,
-				(this.alwaysOn != null) ? this.alwaysOn.statistics(listed) : null);
+				(this.alwaysOn != null) ? this.alwaysOn.statistics(listed) : null,
+				(this.scheduler != null) ? this.scheduler.statistics() : null);
 	}
 
 }

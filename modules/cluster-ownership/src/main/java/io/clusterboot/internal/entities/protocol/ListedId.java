@@ -11,6 +11,11 @@ public final class ListedId implements Chore {
 
 	private static final long FIRST_PAUSE_MS = 100;
 
+	/** From this number of failures in a row, an id counts as failing. */
+	private static final int FAILING = 2;
+
+	private static final ScheduledRun[] NO_RUNS = {};
+
 	final Shard shard;
 
 	final String id;
@@ -31,12 +36,19 @@ public final class ListedId implements Chore {
 	/** The schedule that has failed last, whose success ends the failures. */
 	@Nullable Call failedRun;
 
-	/** The state of its schedules, which outlasts an instance. Only its turns use it. */
-	public @Nullable Object schedules;
+	/** One for each schedule of its type. */
+	ScheduledRun[] runs = NO_RUNS;
+
+	/** The one of them that has its turn, or gets the next one. */
+	@Nullable ScheduledRun current;
 
 	ListedId(Shard shard, String id) {
 		this.shard = shard;
 		this.id = id;
+	}
+
+	boolean isFailing() {
+		return this.failures >= FAILING;
 	}
 
 	@Override

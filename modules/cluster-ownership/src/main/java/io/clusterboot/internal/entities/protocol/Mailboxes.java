@@ -1,9 +1,12 @@
 package io.clusterboot.internal.entities.protocol;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,6 +43,8 @@ public final class Mailboxes {
 
 	private final WakeUps wakeUps = new WakeUps(this);
 
+	private final Map<RunRule.Limit, RunLane> runLanes = new HashMap<>();
+
 	private final MailboxList running = new MailboxList();
 
 	private final MailboxList parked = new MailboxList();
@@ -66,6 +71,8 @@ public final class Mailboxes {
 	/** The index of the type that may start a turn first. The types take turns. */
 	private int firstType;
 
+	private boolean allowsRuns;
+
 	/**
 	 * Creates the mailboxes of a host.
 	 * @param placementDue is notified when {@link Placement#tick} has something to do
@@ -80,7 +87,18 @@ public final class Mailboxes {
 	 * @param alwaysOn whether it gets {@linkplain #onList a list of ids}
 	 */
 	public HostedType addType(String name, long idleTimeoutMs, boolean alwaysOn) {
-		HostedType type = new HostedType(name, idleTimeoutMs, alwaysOn, this.limits);
+		return add(new HostedType(name, idleTimeoutMs, alwaysOn, null, this.limits));
+	}
+
+	/** Adds a type whose listed ids have schedules. */
+	public HostedType addType(String name, long idleTimeoutMs, List<RunRule> rules, RunScheduler.Output clock) {
+		RunLane unlimited = new RunLane(Integer.MAX_VALUE, this.limits.calls());
+		Function<RunRule, RunLane> lanes = (rule) -> (rule.limit() == null) ? unlimited : this.runLanes
+			.computeIfAbsent(rule.limit(), (limit) -> new RunLane(limit.runs(), this.limits.calls()));
+		return add(new HostedType(name, idleTimeoutMs, true, new RunScheduler(this, rules, lanes, clock), this.limits));
+	}
+
+	private HostedType add(HostedType type) {
 		this.types.add(type);
 		return type;
 	}
@@ -178,6 +196,32 @@ public final class Mailboxes {
 		this.placementDue.run();
 	}
 
+	/** Sets whether scheduled runs may begin, which at first they may not. */
+	public void allowRuns(boolean allowed, long now) {
+		if (allowed != this.allowsRuns) {
+			this.allowsRuns = allowed;
+			this.types.stream()
+				.filter((type) -> type.scheduler != null)
+				.forEach((type) -> type.shards.forEach((shard) -> this.wakeUps.update(shard, now)));
+		}
+		this.placementDue.run();
+	}
+
+	boolean allowsRuns() {
+		return this.allowsRuns;
+	}
+
+	/** Whether no scheduled run takes place, and none may begin. */
+	public boolean haveRunsEnded() {
+		return !this.allowsRuns
+				&& this.types.stream().flatMap((type) -> type.shards.stream()).allMatch((shard) -> shard.runs == 0);
+	}
+
+	/** See {@link RunScheduler.Output#setAlarm}. */
+	public void onAlarm(ScheduledRun run) {
+		Objects.requireNonNull(run.listed.shard.type.scheduler).onAlarm(run);
+	}
+
 	/** Passivates an instance after the call that it runs or is activated for. */
 	public void passivate(Mailbox mailbox, Object instance, long now) {
 		if (!instance.equals(mailbox.instance)) {
@@ -260,6 +304,9 @@ public final class Mailboxes {
 	private @Nullable Mailbox nextMailbox(long now) {
 		for (HostedType type : this.types) {
 			tickBy(this.wakeUps.wakeDue(type, now), now);
+			if (type.scheduler != null && this.allowsRuns) {
+				type.scheduler.admit(now);
+			}
 		}
 		makeRoom(now);
 		for (int i = 0; i < this.types.size(); i++) {
@@ -385,6 +432,9 @@ public final class Mailboxes {
 				else if (!turn.call().isTimer()) {
 					touch(mailbox, now);
 				}
+				if (turn.call() instanceof ScheduledRun run) {
+					onRunEnded(run, now - turn.startedAt, failure);
+				}
 			}
 			case PASSIVATE -> {
 				shard.type.passivations++;
@@ -410,6 +460,14 @@ public final class Mailboxes {
 		schedule(mailbox, now);
 		if (shard.state != Shard.State.SERVING
 				&& (shard.instances == 0 || (shard.state == Shard.State.FINISHING && !shard.runsCalls()))) {
+			this.placementDue.run();
+		}
+	}
+
+	private void onRunEnded(ScheduledRun run, long millis, @Nullable Reply failure) {
+		Objects.requireNonNull(run.listed.shard.type.scheduler)
+			.onEnded(run, Duration.ofMillis(millis), (failure != null) ? EntityStatistics.causeOf(failure) : null);
+		if (!this.allowsRuns) {
 			this.placementDue.run();
 		}
 	}

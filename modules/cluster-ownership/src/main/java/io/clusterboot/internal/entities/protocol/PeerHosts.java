@@ -96,6 +96,9 @@ final class PeerHosts {
 		boolean first = !peer.hasAnnounced;
 		peer.hasAnnounced = true;
 		peer.confirmed = announcement.seen();
+		if (peer.confirmed >= peer.sentVersion) {
+			peer.known = peer.sent;
+		}
 		peer.awaitsAnswer |= announcement.unconfirmed();
 		if (announcement.version() > peer.receivedVersion) {
 			peer.receivedVersion = announcement.version();
@@ -160,6 +163,14 @@ final class PeerHosts {
 		return holder != null && holder.silent && holder.confirmed < holder.askedVersion;
 	}
 
+	/** Whether a peer has confirmed the present times of a shard. */
+	boolean hasTimes(NodeId host, Shard shard) {
+		Peer peer = this.peers.get(host);
+		return peer != null && peer.known.handed()
+			.stream()
+			.anyMatch((handed) -> handed.shard() == shard.number && handed.times().equals(shard.times));
+	}
+
 	boolean isOffered(int shard) {
 		return this.offered.get(shard);
 	}
@@ -216,7 +227,8 @@ final class PeerHosts {
 		if (next == null) {
 			return Long.MAX_VALUE;
 		}
-		boolean urgent = next.refusing() != peer.sent.refusing() || !next.offered().isEmpty() || peer.isInMove();
+		boolean urgent = next.refusing() != peer.sent.refusing() || !next.offered().isEmpty()
+				|| !next.handed().isEmpty() || peer.isInMove();
 		if (!urgent && next.refusing() && peer.received.refusing() && anyTakesShards) {
 			// as when many hosts stop at once: no shard passes between these two
 			return Long.MAX_VALUE;
@@ -251,6 +263,9 @@ final class PeerHosts {
 
 		private long sentVersion;
 
+		/** The last state of this host that it has confirmed. */
+		private ShardAnnouncement.Content known = ShardAnnouncement.Content.EMPTY;
+
 		/** A later state, which waits until {@link #nextAt} unless it is urgent. */
 		private ShardAnnouncement.@Nullable Content next;
 
@@ -276,7 +291,8 @@ final class PeerHosts {
 		}
 
 		private boolean isInMove() {
-			return !this.sent.offered().isEmpty() || !this.received.offered().isEmpty();
+			return !this.sent.offered().isEmpty() || !this.sent.handed().isEmpty()
+					|| !this.received.offered().isEmpty();
 		}
 
 	}

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.entities.protocol;
 
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @see Candidacy
  * @see PreferredHosts
+ * @see CronHandOver
  */
 public final class Placement {
 
@@ -96,6 +98,9 @@ public final class Placement {
 
 	private final PreferredHosts preferred;
 
+	/** Null for a type without a cron schedule. */
+	private final @Nullable CronHandOver cron;
+
 	/** From when this host claims each shard with listed ids and without a holder. */
 	private long adoptAt = Long.MAX_VALUE;
 
@@ -116,6 +121,9 @@ public final class Placement {
 
 	private boolean changed;
 
+	/** When the listed ids are next reviewed. */
+	private long reviewAt = Long.MIN_VALUE;
+
 	/** Whether others may depend on this host, as it has had a call or a shard. */
 	private boolean involved;
 
@@ -133,6 +141,9 @@ public final class Placement {
 		this.peers = new PeerHosts(hosts, timing, output::send);
 		this.candidacy = new Candidacy(type, this.peers, timing, gate, output::claim);
 		this.preferred = new PreferredHosts(type, this.peers, this.candidacy);
+		// the other half of a message is more than the rest of an announcement needs
+		this.cron = (type.scheduler == null || type.scheduler.cronRules().isEmpty()) ? null : new CronHandOver(type,
+				this.peers, timing, (gate != null) ? gate.size : 0, output.maxPayloadBytes() / 2);
 		this.candidacy.update(now);
 	}
 
@@ -150,6 +161,9 @@ public final class Placement {
 
 	public void onAnnouncement(NodeId from, ShardAnnouncement announcement, long now) {
 		this.changed |= this.peers.onAnnouncement(from, announcement);
+		if (this.cron != null) {
+			this.cron.onHanded(announcement.content().handed(), now);
+		}
 		this.candidacy.update(now);
 	}
 
@@ -159,6 +173,14 @@ public final class Placement {
 	 */
 	public void drain(long successorWaitMs, long now) {
 		giveUpShards(Service.DRAINING, successorWaitMs, now);
+	}
+
+	/**
+	 * Offers the shards to the hosts that take them, as scheduled runs no longer begin
+	 * here. Without such a host, nothing changes for the instances and their calls.
+	 */
+	public void stop(long now) {
+		this.candidacy.advanceTo(Service.STOPPING, now);
 	}
 
 	/**
@@ -189,15 +211,19 @@ public final class Placement {
 		return this.candidacy.isDraining();
 	}
 
-	/** Whether this host retires, and serves calls because no other one does. */
+	/** See {@link Candidacy#isLastResort}. */
 	public boolean isLastResort() {
 		return this.candidacy.isLastResort();
 	}
 
 	/** Whether all instances that this host had when it began to retire have ended. */
 	public boolean isRetired() {
-		return this.candidacy.service() != Service.ACTIVE && this.type.shards.stream()
+		return hasBegunToRetire() && this.type.shards.stream()
 			.allMatch((shard) -> shard.duty == Shard.Duty.CALLS || (!shard.isOwned() && shard.instances == 0));
+	}
+
+	private boolean hasBegunToRetire() {
+		return this.candidacy.service().compareTo(Service.RETIRING) >= 0;
 	}
 
 	/** Whether this host has drained, and has neither locks nor instances. */
@@ -232,6 +258,10 @@ public final class Placement {
 		this.candidacy.tick(now);
 		long watchAt = (this.type.alwaysOn != null) ? this.peers.watchNeighbours(this.candidacy.candidates(), now)
 				: Long.MAX_VALUE;
+		if (this.type.alwaysOn != null && watchAt != this.reviewAt) {
+			this.reviewAt = watchAt;
+			review(now);
+		}
 		this.preferred.updatePlan();
 		BitSet accepted = new BitSet();
 		for (Shard shard : this.type.shards) {
@@ -260,7 +290,7 @@ public final class Placement {
 			this.accepted = accepted;
 			BitSet held = shards(Shard::isOwned);
 			this.peers.update(this.involved, (peer) -> new ShardAnnouncement.Content(refusing, held,
-					shards((shard) -> peer.equals(shard.successor)), accepted));
+					shards((shard) -> peer.equals(shard.successor)), accepted, listedFor(peer)));
 		}
 		long due = Math.min(this.peers.flush(now), this.candidacy.awaitsLease() ? now + TICK_MS : Long.MAX_VALUE);
 		due = Math.min(due, Math.min(ahead(this.drainBy, now), ahead(this.candidacy.stableSince() + RECOVERY_MS, now)));
@@ -269,6 +299,22 @@ public final class Placement {
 			due = Math.min(due, dueAt(shard, now));
 		}
 		return this.preferred.updatePlan() ? now : due;
+	}
+
+	private void review(long now) {
+		if (this.cron != null) {
+			Instant before = this.cron.behindSince();
+			this.cron.review(now);
+			this.changed |= !Objects.equals(before, this.cron.behindSince());
+		}
+	}
+
+	private ShardAnnouncement.@Nullable Listed listedFor(NodeId peer) {
+		if (this.type.alwaysOn == null) {
+			return null;
+		}
+		return (this.cron == null) ? new ShardAnnouncement.Listed(null, List.of()) : new ShardAnnouncement.Listed(
+				this.cron.behindSince(), this.cron.timesFor(peer, this.candidacy.candidates()));
 	}
 
 	private static long ahead(long time, long now) {
@@ -282,7 +328,7 @@ public final class Placement {
 				now + ((shard.probe == null && this.peers.isOffered(shard.number)) ? URGENT_TICK_MS : TICK_MS);
 			case SERVING ->
 				(shard.lapsed || shard.duty == Shard.Duty.SAVING) ? now + URGENT_TICK_MS : moveDueAt(shard, now);
-			case FINISHING, PASSIVATING, ABORTING -> now + URGENT_TICK_MS;
+			case FINISHING, PASSIVATING, HANDING_OVER, ABORTING -> now + URGENT_TICK_MS;
 		};
 	}
 
@@ -312,7 +358,8 @@ public final class Placement {
 			}
 			case CLAIMING -> stepClaiming(shard, now);
 			case SERVING -> stepServing(shard, now);
-			case FINISHING, PASSIVATING -> stepHandOver(shard, now);
+			case FINISHING, PASSIVATING -> stepFinishing(shard, now);
+			case HANDING_OVER -> stepHandingOver(shard, now);
 			case ABORTING -> {
 				if ((shard.instances == 0 && !shard.mayStillWork) || now >= shard.until) {
 					release(shard, now, now);
@@ -326,6 +373,10 @@ public final class Placement {
 	 * decides.
 	 */
 	private boolean wants(Shard shard, long now) {
+		if (shard.probe != null && this.cron != null && this.cron.isOnItsWay(shard, now)) {
+			// even if this host stops by now, as only it can pass the times on
+			return true;
+		}
 		if (isLastResort()) {
 			return !this.candidacy.isBarred() && (shard.queued > 0 || shard.keepsRedirecting(now));
 		}
@@ -344,7 +395,10 @@ public final class Placement {
 		}
 		else if (shard.lock().token() != 0) {
 			releaseProbe(shard);
-			shard.duty = (this.candidacy.service() == Service.ACTIVE) ? Shard.Duty.ALL : Shard.Duty.CALLS;
+			shard.duty = hasBegunToRetire() ? Shard.Duty.CALLS : Shard.Duty.ALL;
+			if (this.cron != null) {
+				this.cron.onGranted(shard, now);
+			}
 			// hosts with different lists must not pass a shard to and fro
 			enter(shard, Shard.State.SERVING, shard.isListed() ? now + MOVE_RETRY_MS : now, now);
 		}
@@ -370,10 +424,11 @@ public final class Placement {
 
 	private void stepServing(Shard shard, long now) {
 		NodeId successor = shard.successor;
-		if (isLastResort()) {
+		if (isLastResort() && hasBegunToRetire()) {
 			saveInPlace(shard, now);
 		}
-		else if (isDraining() && (this.candidacy.candidates().isEmpty() || now >= this.drainBy)) {
+		else if (isDraining() && !isLastResort() && !awaitsLastRun(shard)
+				&& (this.candidacy.candidates().isEmpty() || now >= this.drainBy)) {
 			enter(shard, Shard.State.FINISHING, now, now);
 		}
 		else if (successor != null) {
@@ -385,6 +440,14 @@ public final class Placement {
 				enter(shard, Shard.State.FINISHING, now + FINISH_MS, now);
 			}
 		}
+	}
+
+	/**
+	 * A run at a stop may take long. Until it has ended, its shard serves calls, and
+	 * leaves the room among the moves to others.
+	 */
+	private boolean awaitsLastRun(Shard shard) {
+		return shard.runs > 0 && !this.mailboxes.allowsRuns();
 	}
 
 	/** Without a successor, a busy entity need not hold up the others in its shard. */
@@ -409,10 +472,12 @@ public final class Placement {
 		}
 	}
 
-	private void stepHandOver(Shard shard, long now) {
+	private void stepFinishing(Shard shard, long now) {
 		if (shard.instances == 0) {
-			this.type.shardsMoved++;
-			release(shard, now, now);
+			enter(shard, Shard.State.HANDING_OVER, now + this.timing.of(CronHandOver.CONFIRMATION), now);
+			if (this.cron != null) {
+				this.cron.begin(shard);
+			}
 		}
 		else if (!isDraining() && now >= shard.until && !shard.mayAwaitRuns(now)) {
 			shard.mailboxes.values()
@@ -435,12 +500,31 @@ public final class Placement {
 		}
 	}
 
+	private void stepHandingOver(Shard shard, long now) {
+		List<NodeId> candidates = this.candidacy.candidates();
+		NodeId successor = shard.successor;
+		if (successor != null
+				&& !(candidates.contains(successor) && this.peers.of(successor).accepted().get(shard.number))) {
+			setSuccessor(shard, null);
+		}
+		// without a successor, the recipients follow the candidates
+		this.changed |= shard.successor == null;
+		if (this.cron == null || this.cron.isComplete(shard, candidates) || now >= shard.until) {
+			this.type.shardsMoved++;
+			release(shard, now, now);
+		}
+	}
+
 	private void offerShards(long now) {
 		for (Shard shard : this.type.shards) {
 			if (this.moves < MAX_MOVES && shard.state == Shard.State.SERVING && shard.successor == null
 					&& now >= offerAt(shard)) {
 				NodeId target = moveTarget(shard);
-				if (target != null) {
+				if (target != null && !isDraining() && this.peers.of(target).listed() == null && shard.owesCronRun()) {
+					// a released host would lose that run
+					shard.until = now + MOVE_RETRY_MS;
+				}
+				else if (target != null) {
 					setSuccessor(shard, target);
 					shard.until = now + this.timing.leases().stretch(OFFER_MS);
 					this.offerAt = now + OFFER_PAUSE_MS;
@@ -455,7 +539,7 @@ public final class Placement {
 	}
 
 	private @Nullable NodeId moveTarget(Shard shard) {
-		return this.preferred.isSelf(shard) ? null : this.preferred.of(shard);
+		return (awaitsLastRun(shard) || this.preferred.isSelf(shard)) ? null : this.preferred.of(shard);
 	}
 
 	private void updateRedirect(Shard shard, long now) {
@@ -481,6 +565,9 @@ public final class Placement {
 	}
 
 	private void release(Shard shard, long pauseUntil, long now) {
+		if (this.cron != null && shard.state != Shard.State.CLAIMING) {
+			this.cron.onReleased(shard);
+		}
 		shard.lock().release();
 		shard.lock = null;
 		releaseProbe(shard);
@@ -521,13 +608,16 @@ public final class Placement {
 		return shards;
 	}
 
-	/** The environment of a placement. Only {@link #tick} uses it. */
+	/** The environment of a placement. */
 	public interface Output {
 
 		/** Claims a lock, whose name lacks the prefix of all shards. */
 		ShardLock claim(String name);
 
 		void send(NodeId to, ShardAnnouncement announcement);
+
+		/** Returns the largest size of an announcement. */
+		int maxPayloadBytes();
 
 		/** A shard stays for now, because an entity has not ended its turn in time. */
 		void onMovePostponed(Mailbox busy);

@@ -27,6 +27,8 @@ public final class RangeGate {
 
 	private final String ofSize;
 
+	final int size;
+
 	private final Output output;
 
 	private @Nullable ShardLock ticket;
@@ -41,6 +43,7 @@ public final class RangeGate {
 	public RangeGate(String type, int size, Output output) {
 		this.ofType = PREFIX + type + "/";
 		this.ofSize = this.ofType + size + "/";
+		this.size = size;
 		this.output = output;
 	}
 
@@ -122,6 +125,11 @@ public final class RangeGate {
 		@Override
 		public long token() {
 			return this.shard.token();
+		}
+
+		@Override
+		public long formerToken() {
+			return this.shard.formerToken();
 		}
 
 		@Override

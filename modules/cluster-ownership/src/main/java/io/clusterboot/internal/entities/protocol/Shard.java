@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.clusterboot.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,18 @@ final class Shard {
 
 	/** Its ids that are always on, while this host holds it. */
 	final Map<String, ListedId> listed = new LinkedHashMap<>();
+
+	/**
+	 * How far its cron schedules have come under the last lock of this host. Null before
+	 * the first one, and while its listed ids keep their own times.
+	 */
+	@Nullable CronTimes times;
+
+	/** Whether its listed ids have got their schedules. */
+	boolean scheduled;
+
+	/** The scheduled runs that are in its mailboxes, or run. */
+	int runs;
 
 	State state = State.FREE;
 
@@ -98,6 +111,11 @@ final class Shard {
 	}
 
 	boolean isOwned() {
+		return hasEntities() || this.state == State.HANDING_OVER;
+	}
+
+	/** Whether it is owned, and its instances have not ended for a move. */
+	boolean hasEntities() {
 		return this.state == State.SERVING || this.state == State.FINISHING || this.state == State.PASSIVATING;
 	}
 
@@ -112,10 +130,21 @@ final class Shard {
 	 */
 	boolean mayAwaitRuns(long now) {
 		long longest = (this.listed.size() == 1 && this.instances == 1) ? LONGEST_SOLE_RUN_MS : LONGEST_RUN_MS;
-		return this.state == State.FINISHING && isListed() && this.mailboxes.values()
+		return this.state == State.FINISHING && isListed()
+				&& this.mailboxes.values()
+					.stream()
+					.allMatch((mailbox) -> (mailbox.turn == null || now < mailbox.turn.startedAt + longest)
+							&& mailbox.size() == 0)
+				&& !owesCronRun();
+	}
+
+	/** Whether a cron run is due, and has not started. */
+	boolean owesCronRun() {
+		return this.listed.values()
 			.stream()
-			.allMatch((mailbox) -> (mailbox.turn == null || now < mailbox.turn.startedAt + longest)
-					&& mailbox.calls().stream().allMatch((call) -> call instanceof Chore chore && chore.mayWait()));
+			.flatMap((id) -> Stream.of(id.runs))
+			.anyMatch((run) -> run.rule().isCron()
+					&& (run.state == ScheduledRun.State.DUE || run.state == ScheduledRun.State.QUEUED));
 	}
 
 	/** Returns whether it is the first call with which it {@link #keepsRedirecting}. */
@@ -190,6 +219,9 @@ final class Shard {
 
 		/** The instances are passivated, so that the shard can move. */
 		PASSIVATING,
+
+		/** The next holder gets the times of the cron runs. */
+		HANDING_OVER,
 
 		/** The turns are interrupted, and the instances are discarded. */
 		ABORTING

@@ -1,6 +1,10 @@
 package io.clusterboot.internal.entities.protocol;
 
+import java.time.Instant;
 import java.util.BitSet;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one host tells another about a type. Each announcement is complete, so it may be
@@ -20,11 +24,36 @@ public record ShardAnnouncement(long version, long seen, boolean unconfirmed, Co
 	 * @param held the shards that it holds
 	 * @param offered the shards that it wants to hand over to the receiver
 	 * @param accepted the shards that it gets as soon as their holder releases them
+	 * @param listed null without listed ids, and from a released host
 	 */
-	public record Content(boolean refusing, BitSet held, BitSet offered, BitSet accepted) {
+	public record Content(boolean refusing, BitSet held, BitSet offered, BitSet accepted, @Nullable Listed listed) {
 
-		static final Content EMPTY = new Content(false, new BitSet(), new BitSet(), new BitSet());
+		static final Content EMPTY = new Content(false, new BitSet(), new BitSet(), new BitSet(), null);
 
+		List<Handed> handed() {
+			return (this.listed != null) ? this.listed.handed() : List.of();
+		}
+
+	}
+
+	/**
+	 * The state of the listed ids of a host.
+	 *
+	 * @param behindSince when its oldest cron run was due that is late; null for none
+	 * @param handed the times of the shards that it is about to release
+	 */
+	public record Listed(@Nullable Instant behindSince, List<Handed> handed) {
+	}
+
+	/**
+	 * The times of one shard. See {@link CronHandOver}.
+	 *
+	 * @param shard its number
+	 * @param times how far its schedules have come
+	 * @param range the size of the range of the sender; 0 without one
+	 * @param sentToOneAt when they were first sent; null if other hosts get them too
+	 */
+	public record Handed(int shard, CronTimes times, int range, @Nullable Instant sentToOneAt) {
 	}
 
 }

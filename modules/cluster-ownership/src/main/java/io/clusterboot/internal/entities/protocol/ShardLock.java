@@ -6,6 +6,9 @@ public interface ShardLock {
 	/** Returns the fencing token; 0 until the lock is granted. */
 	long token();
 
+	/** Returns the token of the holder before the grant; 0 if the leader knew none. */
+	long formerToken();
+
 	/** Whether the lease is valid at this moment, so that work may start. */
 	boolean isHeld();
 

@@ -24,7 +24,12 @@ public final class Shards {
 
 	/** Returns the shard of an id. */
 	public static int of(String id) {
-		return Math.floorMod(HASHER.hashBytesToLong(id.getBytes(StandardCharsets.UTF_8)), COUNT);
+		return Math.floorMod(hash(id), COUNT);
+	}
+
+	/** Returns what stands for an id in an announcement. */
+	static long hash(String id) {
+		return HASHER.hashBytesToLong(id.getBytes(StandardCharsets.UTF_8));
 	}
 
 	/**

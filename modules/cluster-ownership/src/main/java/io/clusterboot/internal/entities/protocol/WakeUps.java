@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Puts the wake-ups of listed ids into their {@link Mailboxes}, withdraws them, and
- * reports what becomes of them to {@link AlwaysOn}.
+ * reports what becomes of them to {@link AlwaysOn} and to the {@link RunScheduler}.
  */
 final class WakeUps {
 
@@ -24,8 +24,17 @@ final class WakeUps {
 		if (alwaysOn == null) {
 			return;
 		}
-		Set<String> ids = (shard.isOwned() && shard.duty == Shard.Duty.ALL) ? alwaysOn.idsOf(shard) : Set.of();
-		ids.forEach((id) -> shard.listed.computeIfAbsent(id, (absent) -> new ListedId(shard, id)));
+		boolean on = shard.hasEntities() && shard.duty == Shard.Duty.ALL && alwaysOn.list != null;
+		Set<String> ids = on ? alwaysOn.idsOf(shard) : Set.of();
+		List<ListedId> added = ids.stream()
+			.filter((id) -> !shard.listed.containsKey(id))
+			.map((id) -> new ListedId(shard, id))
+			.toList();
+		added.forEach((listed) -> shard.listed.put(listed.id, listed));
+		RunScheduler scheduler = shard.type.scheduler;
+		if (scheduler != null) {
+			scheduler.update(shard, on, added);
+		}
 		for (ListedId listed : List.copyOf(shard.listed.values())) {
 			boolean stays = ids.contains(listed.id);
 			Mailbox mailbox = shard.mailboxes.get(listed.id);
@@ -34,6 +43,7 @@ final class WakeUps {
 			if (!stays) {
 				shard.listed.remove(listed.id);
 				alwaysOn.forget(listed);
+				stopSchedules(listed);
 			}
 			else if (withdrawn || listed.state == ListedId.State.ASLEEP) {
 				alwaysOn.sleep(listed);
@@ -92,6 +102,9 @@ final class WakeUps {
 			case CALL -> {
 				if (listed.equals(turn.call())) {
 					alwaysOn.onAwake(listed, now);
+					if (listed.shard.type.scheduler != null) {
+						listed.shard.type.scheduler.onAwake(listed);
+					}
 				}
 				if (failure != null && turn.call() instanceof Chore chore) {
 					alwaysOn.onFailed(listed, chore, failure, now);
@@ -106,8 +119,15 @@ final class WakeUps {
 						alwaysOn.onPassivated(listed, now);
 					}
 					alwaysOn.sleep(listed);
+					stopSchedules(listed);
 				}
 			}
+		}
+	}
+
+	private static void stopSchedules(ListedId listed) {
+		if (listed.shard.type.scheduler != null) {
+			listed.shard.type.scheduler.onAsleep(listed);
 		}
 	}
 

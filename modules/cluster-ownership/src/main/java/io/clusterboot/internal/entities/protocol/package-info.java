@@ -6,6 +6,10 @@
  * <p>
  * A caller chooses a host with {@code Routes}. There, {@code Mailboxes} queue the call
  * and decide what runs next, while {@code Placement} claims shards and hands them over.
+ * <p>
+ * Listed ids need no caller. {@code AlwaysOn} wakes them, {@code RunScheduler} queues
+ * their scheduled runs, and {@code CronHandOver} passes the times of those to the next
+ * holder.
  */
 @NullMarked
 package io.clusterboot.internal.entities.protocol;

@@ -76,6 +76,15 @@ public sealed interface SchedulePolicy permits CronPolicy, IntervalPolicy, OnceP
 	}
 
 	/**
+	 * Returns the record with a run that has ended or was skipped.
+	 * @param overrun its {@link #lastOverrun}
+	 */
+	default RunRecord afterRun(RunRecord record, Instant due, @Nullable Instant overrun, Instant now) {
+		RunRecord ended = withRun(record, due, now, RunRecord.Progress.ENDED);
+		return (overrun != null) ? ended.withSince(overrun) : ended;
+	}
+
+	/**
 	 * Whether a run must not start before the other members know of it.
 	 * @param unconfirmedFor the time since they have confirmed a run of the schedule
 	 */

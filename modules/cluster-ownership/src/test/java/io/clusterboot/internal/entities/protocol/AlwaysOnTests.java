@@ -26,7 +26,7 @@ class AlwaysOnTests {
 
 	private final HostedType type = this.mailboxes.addType("Device", 60_000, true);
 
-	private final Host host = new Host();
+	private final SoleHost host = new SoleHost();
 
 	private final Placement placement = new Placement(this.type, this.mailboxes,
 			Hosts.alone(new NodeId(new NodeAddress("a", 1), 1)), Timings.usual(), null, this.host, 0);
@@ -114,8 +114,7 @@ class AlwaysOnTests {
 	void idsOfALostShardStartAgainAndHaveNotFailed() {
 		list(List.of("a"));
 		Turn activation = next();
-		this.host.lock.lost = true;
-		this.host.lock = new Lock();
+		this.host.loseLock();
 		this.placement.tick(this.now);
 		this.mailboxes.onEnded(activation, REFUSED, this.now);
 		assertThat(runAll((turn) -> false)).containsExactly("DISCARD a");
@@ -152,58 +151,6 @@ class AlwaysOnTests {
 
 	private EntityStatistics.Listed listed() {
 		return this.type.statistics().listed();
-	}
-
-	private static final class Host implements Placement.Output {
-
-		private Lock lock = new Lock();
-
-		@Override
-		public ShardLock claim(String name) {
-			return this.lock;
-		}
-
-		@Override
-		public void send(NodeId to, ShardAnnouncement announcement) {
-			throw new AssertionError("There is no other host");
-		}
-
-		@Override
-		public void onMovePostponed(Mailbox busy) {
-			throw new AssertionError("There is no other host");
-		}
-
-	}
-
-	private static final class Lock implements ShardLock {
-
-		private boolean lost;
-
-		@Override
-		public long token() {
-			return 1;
-		}
-
-		@Override
-		public boolean isHeld() {
-			return !this.lost;
-		}
-
-		@Override
-		public boolean hasLease() {
-			return true;
-		}
-
-		@Override
-		public boolean isLost() {
-			return this.lost;
-		}
-
-		@Override
-		public void release() {
-			// no other host waits for it
-		}
-
 	}
 
 }

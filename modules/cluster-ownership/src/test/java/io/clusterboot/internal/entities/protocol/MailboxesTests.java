@@ -358,7 +358,7 @@ class MailboxesTests {
 		offered.set(0, 8);
 		offered.stream().forEach((shard) -> this.heldElsewhere.add("Account/" + shard));
 		this.placement.onAnnouncement(holder, new ShardAnnouncement(1, 0, false,
-				new ShardAnnouncement.Content(false, offered, offered, new BitSet())), this.now);
+				new ShardAnnouncement.Content(false, offered, offered, new BitSet(), null)), this.now);
 		advance(0);
 		advance(999);
 		assertThat(this.announced.accepted().cardinality()).isOne();
@@ -462,6 +462,11 @@ class MailboxesTests {
 	private final class GrantingOutput implements Placement.Output {
 
 		@Override
+		public int maxPayloadBytes() {
+			return 1024;
+		}
+
+		@Override
 		public ShardLock claim(String name) {
 			Lock lock = new Lock();
 			lock.waits = MailboxesTests.this.heldElsewhere.contains(name);
@@ -495,6 +500,11 @@ class MailboxesTests {
 		@Override
 		public long token() {
 			return this.waits ? 0 : this.token;
+		}
+
+		@Override
+		public long formerToken() {
+			return 0;
 		}
 
 		@Override

@@ -90,7 +90,7 @@ class PeerHostsTests {
 
 	private static ShardAnnouncement announcement(long version, boolean refusing) {
 		return new ShardAnnouncement(version, 0, false,
-				new ShardAnnouncement.Content(refusing, new BitSet(), new BitSet(), new BitSet()));
+				new ShardAnnouncement.Content(refusing, new BitSet(), new BitSet(), new BitSet(), null));
 	}
 
 	private PeerHosts among(int count) {
@@ -106,7 +106,7 @@ class PeerHostsTests {
 		BitSet held = new BitSet();
 		held.set(0, shards);
 		peers.update(true, (peer) -> new ShardAnnouncement.Content(refusing, held,
-				peer.equals(host(1)) ? held : new BitSet(), new BitSet()));
+				peer.equals(host(1)) ? held : new BitSet(), new BitSet(), null));
 		peers.flush(now);
 	}
 

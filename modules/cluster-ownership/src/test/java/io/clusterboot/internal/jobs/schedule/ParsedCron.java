@@ -5,9 +5,9 @@ import java.time.LocalDateTime;
 import org.springframework.scheduling.support.CronExpression;
 
 /** The cron expressions of {@code @Scheduled}. */
-record ParsedCron(CronExpression expression) implements Cron {
+public record ParsedCron(CronExpression expression) implements Cron {
 
-	ParsedCron(String expression) {
+	public ParsedCron(String expression) {
 		this(CronExpression.parse(expression));
 	}
 

@@ -14,6 +14,7 @@ import io.clusterboot.entities.EntityDeadlines;
 import io.clusterboot.entities.EntityIds;
 import io.clusterboot.internal.entities.EntityType;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.OnEachMember;
@@ -74,6 +75,10 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 			.equals(AnnotationUtils.getDefaultValue(ClusterEntity.class, "idsInterval"))) {
 			throw invalid("has an idsInterval, but no 'ids'",
 					"Name an EntityIds bean in 'ids', or remove the interval");
+		}
+		if (!this.annotation.concurrentRuns().isEmpty() && ScheduledMethod.methodsOf(this.beanClass).isEmpty()) {
+			throw invalid("has concurrentRuns, but no @Scheduled method",
+					"Remove it. To limit calls, set clusterboot.entities.concurrency");
 		}
 		if (MailboxBypasses.annotationsOf(this.beanClass)
 			.anyMatch((found) -> OnEachMember.class.equals(found.getType()))) {
@@ -223,6 +228,15 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 		return text.isEmpty() ? null : parseWithUnit("maxCallTime", text);
 	}
 
+	/** Returns null if the type sets no limit. */
+	@Nullable Integer concurrentRuns(ConfigurableListableBeanFactory beans) {
+		String text = resolve("concurrentRuns", this.annotation.concurrentRuns(), beans);
+		if (!text.matches("([1-9][0-9]{0,8})?")) {
+			throw invalid("has the concurrentRuns '" + text + "'", "Use a positive whole number, such as 4");
+		}
+		return text.isEmpty() ? null : Integer.valueOf(text);
+	}
+
 	private Duration parseWithUnit(String attribute, String text) {
 		if (text.matches("[+0-9]+")) {
 			throw invalid("has the " + attribute + " '" + text + "'", "Add a unit, as in 30s or 2m");
@@ -231,12 +245,12 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 	}
 
 	/** Creates the bean of the ids, so call it only when all other beans exist. */
-	EntityType.@Nullable Listing listing(ConfigurableListableBeanFactory beans) {
+	EntityType.@Nullable Listing listing(ConfigurableListableBeanFactory beans, Notices notices) {
 		String name = this.annotation.ids();
 		return name.isEmpty() ? null
 				: new EntityType.Listing(bean("ids", name, EntityIds.class, beans),
 						parseWithUnit("idsInterval", resolve("idsInterval", this.annotation.idsInterval(), beans)),
-						ScheduledMethod.of(this, beans));
+						ScheduledMethod.of(this, beans, notices));
 	}
 
 	@Nullable EntityDeadlines deadlines(ConfigurableListableBeanFactory beans) {

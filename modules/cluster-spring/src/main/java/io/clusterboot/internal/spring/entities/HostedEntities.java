@@ -97,7 +97,7 @@ public final class HostedEntities implements SmartInitializingSingleton, Applica
 		List<EntityType> types = new ArrayList<>();
 		this.hosted.forEach((entity, type) -> {
 			entity.checkDependencies(this.beans);
-			EntityType.Listing listing = entity.listing(this.beans);
+			EntityType.Listing listing = entity.listing(this.beans, this.runtime.notices());
 			if (listing != null && !listing.schedules().isEmpty()) {
 				this.guard.checkScheduling(entity, this.beans);
 			}
@@ -128,6 +128,14 @@ public final class HostedEntities implements SmartInitializingSingleton, Applica
 		return this.hosted.keySet()
 			.stream()
 			.anyMatch((entity) -> entity.typeName().equals(type) && !entity.annotation().ids().isEmpty());
+	}
+
+	/** Whether a type has a method with {@code @Scheduled}. */
+	public boolean isScheduled(String type) {
+		return this.hosted.keySet()
+			.stream()
+			.anyMatch((entity) -> entity.typeName().equals(type)
+					&& !ScheduledMethod.methodsOf(entity.beanClass()).isEmpty());
 	}
 
 	/**

@@ -46,7 +46,7 @@ import org.springframework.util.StringValueResolver;
  * runs nothing. So the annotation means what it means to Spring, agents wrap the task as
  * they wrap any other, and whatever they make of it cannot start a run.
  */
-final class ScheduleReader extends ScheduledAnnotationBeanPostProcessor {
+public final class ScheduleReader extends ScheduledAnnotationBeanPostProcessor {
 
 	/** Spring would call a reactive method while it reads the annotation. */
 	private static final Method STAND_IN = ClassUtils.getMethod(Runnable.class, "run");
@@ -70,6 +70,26 @@ final class ScheduleReader extends ScheduledAnnotationBeanPostProcessor {
 		Receiver receiver = new Receiver(future);
 		ScheduledTaskRegistrar registrar = new ScheduledTaskRegistrar();
 		registrar.setTaskScheduler(receiver);
+		ScheduledTask task = process(scheduled, place, runnable, resolver, registrar);
+		return (task == null) ? null : new Result(task, new ScheduledCall(Objects.requireNonNull(receiver.task),
+				scheduled.scheduler(), policy(task.getTask(), resolver.resolveStringValue(scheduled.zone()), place)));
+	}
+
+	/**
+	 * Reads when an annotation is due, for a method that no scheduler runs.
+	 * @param place the method, for messages
+	 * @return null if the schedule is disabled
+	 * @throws IllegalStateException if the annotation is not valid
+	 */
+	public static @Nullable SchedulePolicy readPolicy(Scheduled scheduled, String place, StringValueResolver resolver) {
+		ScheduledTask task = process(scheduled, place, () -> {
+		}, resolver, new ScheduledTaskRegistrar());
+		return (task == null) ? null : policy(task.getTask(), resolver.resolveStringValue(scheduled.zone()), place)
+			.apply(ZoneId.systemDefault());
+	}
+
+	private static @Nullable ScheduledTask process(Scheduled scheduled, String place, Runnable runnable,
+			StringValueResolver resolver, ScheduledTaskRegistrar registrar) {
 		ScheduleReader reader = new ScheduleReader(registrar, runnable);
 		reader.setEmbeddedValueResolver(resolver);
 		try {
@@ -79,12 +99,7 @@ final class ScheduleReader extends ScheduledAnnotationBeanPostProcessor {
 			throw new IllegalStateException(
 					String.valueOf(ex.getMessage()).replace("'" + STAND_IN.getName() + "'", "'" + place + "'"), ex);
 		}
-		ScheduledTask task = reader.getScheduledTasks().stream().findFirst().orElse(null);
-		if (task == null) {
-			return null;
-		}
-		return new Result(task, new ScheduledCall(Objects.requireNonNull(receiver.task), scheduled.scheduler(),
-				policy(task.getTask(), resolver.resolveStringValue(scheduled.zone()), place)));
+		return reader.getScheduledTasks().stream().findFirst().orElse(null);
 	}
 
 	/** Reads a task of {@code ClusterTasks}. */

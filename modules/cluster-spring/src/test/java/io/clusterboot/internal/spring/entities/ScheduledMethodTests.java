@@ -1,11 +1,16 @@
 package io.clusterboot.internal.spring.entities;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.internal.entities.EntitySchedule;
+import io.clusterboot.internal.entities.protocol.RunRule;
+import io.clusterboot.internal.jobs.schedule.IntervalPolicy;
+import io.clusterboot.internal.jobs.schedule.RunRecord;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.spring.ClusterEntity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,32 +29,21 @@ class ScheduledMethodTests {
 	private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
 
 	@Test
-	void cronSkipsATimeThatTheFormerHostMayHaveRun() {
-		EntitySchedule cron = read(Daily.class).get(0);
-		assertThat(cron.first(NOON.minusMillis(1001))).isEqualTo(NOON);
-		assertThat(cron.first(NOON.minusMillis(900))).isEqualTo(NOON.plusSeconds(86_400));
+	void readsACronExpressionWithItsZone() {
+		assertThat(read(Daily.class).get(0).rule().policy().due(RunRecord.first(NOON.minusSeconds(9)), NOON, NOON))
+			.isEqualTo(NOON);
 	}
 
 	@Test
-	void cronRepeatsNoRunThatWasEarlyAndMakesUpForNone() {
-		EntitySchedule cron = read(Daily.class).get(0);
-		assertThat(cron.next(NOON, NOON.minusSeconds(5))).isEqualTo(NOON.plusSeconds(86_400));
-		assertThat(cron.next(NOON, NOON.plusSeconds(200_000))).isEqualTo(NOON.plusSeconds(3 * 86_400));
-	}
-
-	@Test
-	void fixedRateKeepsItsPaceWithoutABurstAndDespiteAClockThatJumpsBack() {
-		EntitySchedule rate = read(Rated.class).get(0);
-		assertThat(rate.first(NOON)).isEqualTo(NOON.plusSeconds(2));
-		assertThat(rate.next(NOON, NOON.plusSeconds(3))).isEqualTo(NOON.plusSeconds(10));
-		assertThat(rate.next(NOON, NOON.plusSeconds(95))).isEqualTo(NOON.plusSeconds(95));
-		assertThat(rate.next(NOON, NOON.minusSeconds(3600))).isEqualTo(NOON.minusSeconds(3590));
+	void readsAnIntervalWithItsUnit() {
+		assertThat(read(Rated.class).get(0).rule()).isEqualTo(
+				new RunRule("run", new IntervalPolicy(true, Duration.ofSeconds(10), Duration.ofSeconds(2)), null));
 	}
 
 	@Test
 	void readsEachAnnotationThatIsNotDisabled() {
-		assertThat(read(Several.class)).extracting((schedule) -> schedule.next(NOON, NOON.plusSeconds(3)))
-			.containsExactlyInAnyOrder(NOON.plusSeconds(8), null);
+		assertThat(read(Several.class)).extracting((schedule) -> schedule.rule().policy().describe())
+			.containsExactlyInAnyOrder("fixed delay 5s", "once, initial delay 1ms");
 	}
 
 	@ParameterizedTest
@@ -65,7 +59,7 @@ class ScheduledMethodTests {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 		beans.addEmbeddedValueResolver((text) -> text.replace("${zone}", "Europe/Berlin"));
 		return ScheduledMethod.of(new EntityDefinition("entity", type, Daily.class.getAnnotation(ClusterEntity.class)),
-				beans);
+				beans, new Notices());
 	}
 
 	@ClusterEntity(ids = "ids")

@@ -1,0 +1,334 @@
+package io.clusterboot.internal.entities.protocol;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+
+import io.clusterboot.internal.entities.protocol.ScheduledRun.State;
+import io.clusterboot.internal.jobs.schedule.RunRecord;
+import io.clusterboot.internal.jobs.schedule.RunRecord.Progress;
+import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts the scheduled runs of one type into their mailboxes. A {@link SchedulePolicy} says
+ * when each is due, as it does for a job. A run then waits in its {@link RunLane}, where
+ * it holds up no call, and an id has one run at a time in its mailbox.
+ */
+public final class RunScheduler {
+
+	private final Mailboxes mailboxes;
+
+	private final Output output;
+
+	private final List<Schedule> schedules = new ArrayList<>();
+
+	/** The cron runs of awake ids that are due, and have not ended. */
+	private final Set<ScheduledRun> open = new HashSet<>();
+
+	private long failed;
+
+	private EntityStatistics.@Nullable FailedRun lastFailure;
+
+	private EntityStatistics.Missed skipped = EntityStatistics.Missed.NONE;
+
+	private EntityStatistics.Missed lost = EntityStatistics.Missed.NONE;
+
+	RunScheduler(Mailboxes mailboxes, List<RunRule> rules, Function<RunRule, RunLane> lanes, Output output) {
+		this.mailboxes = mailboxes;
+		this.output = output;
+		for (RunRule rule : rules) {
+			RunLane lane = lanes.apply(rule);
+			this.schedules.add(new Schedule(this.schedules.size(), rule, lane, lane.newQueue(), lane.newQueue()));
+		}
+	}
+
+	List<RunRule> cronRules() {
+		return this.schedules.stream().map(Schedule::rule).filter(RunRule::isCron).toList();
+	}
+
+	Instant wallTime() {
+		return this.output.wallTime();
+	}
+
+	/**
+	 * Gives new ids of one shard their schedules. An interval begins with their instance.
+	 * @param times what the former holder has left; null for ids that are listed later
+	 */
+	private void addSchedules(List<ListedId> ids, @Nullable CronTimes times) {
+		Instant now = wallTime();
+		ids.forEach((listed) -> listed.runs = new ScheduledRun[this.schedules.size()]);
+		for (Schedule schedule : this.schedules) {
+			String key = schedule.rule().key();
+			// most ids share their time
+			Map<Instant, ScheduledRun> planned = new HashMap<>();
+			for (ListedId listed : ids) {
+				ScheduledRun run = new ScheduledRun(listed, schedule);
+				listed.runs[schedule.index()] = run;
+				if (schedule.rule().isCron()) {
+					Instant done = CronTimes.doneUntil(times, key, listed.id, now);
+					ScheduledRun alike = planned.putIfAbsent(done, run);
+					run.record = (alike != null) ? alike.record
+							: new RunRecord(done.isAfter(now) ? now : done, done, Progress.ENDED);
+					run.due = (alike != null) ? alike.due : schedule.rule().policy().due(record(run), now, now);
+				}
+			}
+		}
+	}
+
+	/** A new instance continues the schedules, and begins those that had ended. */
+	void onAwake(ListedId listed) {
+		Instant now = wallTime();
+		for (ScheduledRun run : listed.runs) {
+			if (run.due == null) {
+				run.record = RunRecord.first(now);
+			}
+			if (run.due != null && run.due.isAfter(now)) {
+				setAlarm(run, now);
+			}
+			else {
+				plan(run, now);
+			}
+		}
+	}
+
+	/**
+	 * The id has lost its instance, or has left this host. A run may still have to end.
+	 */
+	void onAsleep(ListedId listed) {
+		for (ScheduledRun run : listed.runs) {
+			takeBack(run);
+			if (run.state != State.ADMITTED) {
+				run.withdraw();
+				cancelAlarm(run);
+				run.state = State.UNPLANNED;
+				this.open.remove(run);
+			}
+		}
+	}
+
+	/**
+	 * Adapts the runs of a shard to its state, and to whether runs may begin. Its cron
+	 * times pass to its ids when these come on, and back when they go off.
+	 * @param on whether its listed ids are on from now on
+	 * @param added those of them that are new
+	 */
+	void update(Shard shard, boolean on, List<ListedId> added) {
+		if (!added.isEmpty()) {
+			addSchedules(added, shard.times);
+		}
+		updateQueues(shard);
+		if (on) {
+			shard.times = null;
+		}
+		else if (shard.scheduled && !cronRules().isEmpty()) {
+			shard.times = CronTimes.of(shard, cronRules(), wallTime());
+		}
+		shard.scheduled = on;
+	}
+
+	private void updateQueues(Shard shard) {
+		boolean serves = shard.state == Shard.State.SERVING && shard.duty == Shard.Duty.ALL;
+		for (ListedId listed : shard.listed.values()) {
+			for (ScheduledRun run : listed.runs) {
+				if (!serves || !this.mailboxes.allowsRuns()) {
+					takeBack(run);
+				}
+				if (!serves && run.state == State.QUEUED) {
+					run.withdraw();
+				}
+				else if (run.state == State.DUE) {
+					queue(run, false);
+				}
+			}
+		}
+	}
+
+	/** Takes a run out of its mailbox, unless it has started. */
+	private void takeBack(ScheduledRun run) {
+		Mailbox mailbox = (run.state == State.ADMITTED) ? mailboxOf(run) : null;
+		if (mailbox != null && !this.mailboxes.take(mailbox, run::equals).isEmpty()) {
+			run.withdraw();
+		}
+	}
+
+	/** A timer may be early, as it does not follow the wall clock. */
+	void onAlarm(ScheduledRun run) {
+		if (run.state == State.PLANNED) {
+			Instant now = wallTime();
+			if (Objects.requireNonNull(run.due).isAfter(now)) {
+				plan(run, now);
+			}
+			else {
+				onDue(run);
+			}
+		}
+	}
+
+	/**
+	 * As the owner counts as new each time, a fixed rate does not catch up in a burst.
+	 */
+	private void plan(ScheduledRun run, Instant now) {
+		SchedulePolicy policy = run.rule().policy();
+		run.record = policy.withoutFuture(record(run), now);
+		run.due = policy.due(run.record, now, now);
+		if (run.due == null) {
+			run.state = State.UNPLANNED;
+		}
+		else if (run.due.isAfter(now)) {
+			setAlarm(run, now);
+		}
+		else {
+			onDue(run);
+		}
+	}
+
+	private void setAlarm(ScheduledRun run, Instant now) {
+		cancelAlarm(run);
+		run.state = State.PLANNED;
+		run.alarm = this.output.setAlarm(run, Duration.between(now, run.due));
+	}
+
+	private static void cancelAlarm(ScheduledRun run) {
+		if (run.alarm != null) {
+			run.alarm.cancel(false);
+			run.alarm = null;
+		}
+	}
+
+	private void onDue(ScheduledRun run) {
+		run.alarm = null;
+		run.state = State.DUE;
+		if (run.rule().isCron()) {
+			this.open.add(run);
+		}
+		queue(run, false);
+	}
+
+	private static void queue(ScheduledRun run, boolean hasHadTurn) {
+		if (run.listed.shard.state == Shard.State.SERVING) {
+			run.failing = run.listed.isFailing();
+			run.schedule.lane().add(run, hasHadTurn);
+			if (hasHadTurn) {
+				run.listed.current = run;
+			}
+		}
+	}
+
+	/** Admits the runs whose turn has come, also those of types that share a lane. */
+	void admit(long now) {
+		for (Schedule schedule : this.schedules) {
+			RunLane lane = schedule.lane();
+			for (ScheduledRun run = lane.next(); run != null; run = lane.next()) {
+				ListedId listed = run.listed;
+				Mailbox mailbox = mailboxOf(run);
+				if (mailbox == null || mailbox.instance == null || mailbox.ending != null
+						|| (listed.current != null && !run.equals(listed.current))) {
+					run.withdraw();
+				}
+				else {
+					lane.admit(run);
+					listed.current = run;
+					listed.shard.runs++;
+					mailbox.add(run);
+					this.mailboxes.schedule(mailbox, now);
+				}
+			}
+		}
+	}
+
+	/**
+	 * Records a run, and plans the next one.
+	 * @param cause why it has failed; null if it has not
+	 */
+	void onEnded(ScheduledRun run, Duration duration, @Nullable String cause) {
+		Instant now = wallTime();
+		SchedulePolicy policy = run.rule().policy();
+		Instant planned = Objects.requireNonNull(run.due);
+		Instant start = Collections.max(List.of(planned, now.minus(duration)));
+		Instant due = Objects.requireNonNullElse(policy.due(record(run), planned, start), planned);
+		Instant missed = policy.firstMissed(record(run), due);
+		if (missed != null) {
+			this.skipped = this.skipped.plus(1, run.rule().method(), missed);
+		}
+		if (cause != null) {
+			this.failed++;
+			this.lastFailure = new EntityStatistics.FailedRun(run.listed.id, run.rule().method(), due, cause);
+		}
+		run.record = policy.afterRun(record(run), due, policy.lastOverrun(due, duration), now);
+		run.withdraw();
+		run.state = State.UNPLANNED;
+		this.open.remove(run);
+		ListedId listed = run.listed;
+		if (listed.equals(listed.shard.listed.get(listed.id))) {
+			resume(listed);
+			plan(run, now);
+		}
+	}
+
+	/** Of the runs that have waited for another run of their id, the oldest is next. */
+	private static void resume(ListedId listed) {
+		ScheduledRun oldest = null;
+		for (ScheduledRun run : listed.runs) {
+			if (run.state == State.DUE && (oldest == null || dueOf(run).isBefore(dueOf(oldest)))) {
+				oldest = run;
+			}
+		}
+		if (oldest != null) {
+			queue(oldest, true);
+		}
+	}
+
+	/** Returns when the oldest cron run was due that has not ended; null for none. */
+	@Nullable Instant oldestOpen() {
+		return this.open.stream().map(RunScheduler::dueOf).min(Comparator.naturalOrder()).orElse(null);
+	}
+
+	/** Counts runs of which no host may ever know whether they have taken place. */
+	void onLost(int runs, String method, Instant due) {
+		this.lost = this.lost.plus(runs, method, due);
+	}
+
+	EntityStatistics.Runs statistics() {
+		return new EntityStatistics.Runs(this.failed, this.lastFailure, this.skipped, this.lost);
+	}
+
+	private static @Nullable Mailbox mailboxOf(ScheduledRun run) {
+		return run.listed.shard.mailboxes.get(run.listed.id);
+	}
+
+	private static RunRecord record(ScheduledRun run) {
+		return Objects.requireNonNull(run.record);
+	}
+
+	private static Instant dueOf(ScheduledRun run) {
+		return Objects.requireNonNull(run.due);
+	}
+
+	/** A rule at this host, with its lane and its two queues there. */
+	record Schedule(int index, RunRule rule, RunLane lane, Set<ScheduledRun> sound, Set<ScheduledRun> failing) {
+	}
+
+	/** The clock of a scheduler. */
+	public interface Output {
+
+		Instant wallTime();
+
+		/**
+		 * Calls {@link Mailboxes#onAlarm} after a delay, unless the result is cancelled.
+		 */
+		Future<?> setAlarm(ScheduledRun run, Duration delay);
+
+	}
+
+}

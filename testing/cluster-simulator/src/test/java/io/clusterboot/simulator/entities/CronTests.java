@@ -1,0 +1,233 @@
+package io.clusterboot.simulator.entities;
+
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+import io.clusterboot.internal.entities.protocol.RunRule;
+import io.clusterboot.internal.jobs.schedule.Cron;
+import io.clusterboot.internal.jobs.schedule.CronPolicy;
+import io.clusterboot.simulator.cluster.SimulatedCluster;
+import io.clusterboot.simulator.cluster.SimulatedNode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Moves entities with a cron schedule. No id may ever have two runs for one time, and
+ * each time without a run must be counted.
+ */
+class CronTests {
+
+	private SimulatedCluster cluster;
+
+	private EntitySimulation entities;
+
+	private List<String> ids;
+
+	private long periodMs;
+
+	/** From this time on, each id has its schedule. */
+	private long began;
+
+	@Test
+	void aRollingRestartLosesNoRun() {
+		forSeeds(3, 32, 5, null, 700, () -> {
+			restartAll();
+			assertNoneLost();
+		});
+	}
+
+	@Test
+	void aLeaderOfAReleasedVersionCostsNoRunEither() {
+		forSeeds(2, 32, 5, null, 700, () -> {
+			this.entities.namesFormerHolders = false;
+			restartAll();
+			assertNoneLost();
+		});
+	}
+
+	@Test
+	void runsThatWaitForTheirTurnMoveWithTheirShards() {
+		forSeeds(2, 300, 120, 4, 1000, () -> {
+			awaitDueTime();
+			this.cluster.runFor(3000);
+			stop(this.cluster.node(3));
+			this.cluster.node(3).start();
+			assertNoneLost();
+		});
+	}
+
+	@Test
+	@Tag("slow")
+	void hostsThatStopTogetherLoseNoRun() {
+		forSeeds(40, 100, 60, 4, 500, () -> {
+			awaitDueTime();
+			this.cluster.node(3).leave();
+			this.cluster.runFor(this.entities.random.nextInt(600));
+			stop(this.cluster.node(2));
+			assertNoneLost();
+		});
+	}
+
+	@Test
+	void aShardThatIsReleasedWithoutASuccessorKeepsItsTimes() {
+		forSeeds(2, 200, 120, 2, 1000, () -> {
+			// the time for offers ends before most shards had their turn
+			this.entities.passivationMs = 4000;
+			awaitDueTime();
+			stop(this.cluster.node(3));
+			assertNoneLost();
+		});
+	}
+
+	@Test
+	@Tag("slow")
+	void timesThatExceedOneAnnouncementMoveInSeveral() {
+		forSeeds(1, 10_000, 300, 20, 200, () -> {
+
+			awaitDueTime();
+			stop(this.cluster.node(3));
+			assertNoneLost();
+		});
+	}
+
+	@Test
+	void aCrashCountsTheRunsThatWereDueMeanwhile() {
+		forSeeds(2, 32, 300, null, 10, () -> {
+			awaitDueTime();
+			this.cluster.runFor(this.periodMs - 2000);
+			int ids = this.entities.process(this.cluster.node(3)).instances.size();
+			this.cluster.node(3).crash();
+			this.cluster.runFor(30_000);
+			assertThat(missing()).isEqualTo(ids).isEqualTo(lost());
+		});
+	}
+
+	@Test
+	void aCrashCountsTheRunsThatHaveLongWaitedForTheirTurn() {
+		forSeeds(2, 200, 300, 1, 3000, () -> {
+			awaitDueTime();
+			this.cluster.runFor(60_000);
+			this.cluster.node(3).crash();
+			this.cluster.runFor(200_000);
+			assertThat(missing()).isPositive().isLessThanOrEqualTo(lost());
+		});
+	}
+
+	@Test
+	void aCrashBetweenTwoRunsCountsNone() {
+		forSeeds(2, 32, 300, null, 10, () -> {
+			awaitDueTime();
+			this.cluster.runFor(60_000);
+			this.cluster.node(3).crash();
+			assertNoneLost();
+		});
+	}
+
+	@Test
+	@Tag("slow")
+	void noFaultRepeatsARun() {
+		forSeeds(12, 40, 10, 3, 400, () -> {
+			this.entities.unreliable = this.cluster.setup().seed() % 2 == 0;
+			this.entities.namesFormerHolders = this.cluster.setup().seed() % 3 != 0;
+			for (int i = 0; i < 16; i++) {
+				this.entities.injectFault();
+			}
+			assertThat(this.entities.runs).hasSameSizeAs(this.ids);
+		});
+	}
+
+	/** The pauses vary, so that some stops meet a rebalance. */
+	private void restartAll() {
+		for (SimulatedNode node : this.cluster.nodes()) {
+			this.cluster.runFor(this.entities.random.nextInt(14_000));
+			stop(node);
+			node.start();
+			this.cluster.runUntil("agreed", 120_000, () -> this.cluster.agreedOn(this.cluster.nodes()));
+		}
+	}
+
+	private void stop(SimulatedNode node) {
+		node.leave();
+		this.cluster.runUntil("left", 40_000, () -> !node.isRunning());
+	}
+
+	private void awaitDueTime() {
+		this.cluster.runFor(this.periodMs - this.cluster.now() % this.periodMs);
+	}
+
+	private void assertNoneLost() {
+		this.cluster.runFor(Math.max(30_000, this.periodMs));
+		assertThat(missing()).as("missing").isZero();
+		assertThat(lost()).as("counted as lost").isZero();
+	}
+
+	/** Counts the times without a run, after the last one has had its period. */
+	private long missing() {
+		long first = this.began / this.periodMs + 1;
+		long last = (this.cluster.now() - Math.min(this.periodMs, 20_000) - 1000) / this.periodMs;
+		assertThat(last).isGreaterThanOrEqualTo(first);
+		this.cluster.runFor(Math.max(0, this.periodMs * (last + 1) - this.cluster.now() - 1000));
+		return this.ids.stream()
+			.mapToLong(
+					(id) -> LongStream.rangeClosed(first, last).filter((time) -> !timesOf(id).contains(time)).count())
+			.sum();
+	}
+
+	private long lost() {
+		return this.entities.history.stream()
+			.mapToLong((process) -> process.type.statistics().runs().lost().count())
+			.sum();
+	}
+
+	/** A run stands for the last time before its start. */
+	private List<Long> timesOf(String id) {
+		return this.entities.runs.getOrDefault(id, List.of()).stream().map((start) -> start / this.periodMs).toList();
+	}
+
+	private void forSeeds(int count, int ids, int periodSeconds, Integer limit, long runMs, Runnable test) {
+		this.ids = IntStream.range(0, ids).mapToObj((number) -> "tenant-" + number).toList();
+		this.periodMs = periodSeconds * 1000L;
+		for (long seed = 1; seed <= Integer.getInteger("entities.seeds", count); seed++) {
+			this.cluster = EntitiesTests.newCluster(seed, 4);
+			this.entities = new EntitySimulation(this.cluster);
+			this.entities.calling = false;
+			this.entities.lists = (node) -> this.ids;
+			this.entities.runMs = runMs;
+			this.entities.maxPayloadBytes = 2048;
+			this.entities.rules = List
+				.of(new RunRule("bill", new CronPolicy(new Every(periodSeconds), ZoneOffset.UTC, true),
+						(limit != null) ? new RunRule.Limit("pool", limit) : null));
+			try {
+				this.cluster.startAll();
+				this.cluster.runFor(45_000);
+				this.began = this.cluster.now();
+				test.run();
+				this.ids.forEach((id) -> assertThat(timesOf(id)).as(id).doesNotHaveDuplicates());
+			}
+			catch (AssertionError | RuntimeException ex) {
+				throw new AssertionError("Seed " + seed + ": " + ex.getMessage(), ex);
+			}
+		}
+	}
+
+	private record Every(int seconds) implements Cron {
+
+		@Override
+		public LocalDateTime next(LocalDateTime time) {
+			long next = (Math.floorDiv(time.toEpochSecond(ZoneOffset.UTC), this.seconds) + 1) * this.seconds;
+			return LocalDateTime.ofEpochSecond(next, 0, ZoneOffset.UTC);
+		}
+
+		@Override
+		public boolean matchesEachHour() {
+			return true;
+		}
+
+	}
+
+}
