@@ -12,20 +12,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-import io.clusterboot.internal.jobs.CurrentRun;
 import io.clusterboot.internal.jobs.JobNames;
 import io.clusterboot.internal.jobs.JobReports;
-import io.clusterboot.internal.jobs.RunReport.Outcome;
 import io.clusterboot.internal.jobs.Tenure;
 import io.clusterboot.internal.jobs.Timetable;
 import io.clusterboot.internal.jobs.WaitingJobs;
-import io.clusterboot.internal.jobs.WatchedRun;
 import io.clusterboot.internal.jobs.schedule.OncePolicy;
 import io.clusterboot.internal.jobs.schedule.RunRecord;
 import io.clusterboot.internal.jobs.schedule.Schedule;
 import io.clusterboot.internal.jobs.schedule.TriggerPolicy;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.spring.JobRun;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.task.TaskRejectedException;
@@ -35,7 +31,7 @@ import org.springframework.scheduling.TriggerContext;
 
 /**
  * A scheduled method of one bean, or a task. While this member owns its singleton, it
- * runs whenever one of its schedules is due, and one run at a time.
+ * starts a {@link Run} whenever one of its schedules is due, and one at a time.
  */
 final class Job {
 
@@ -189,14 +185,8 @@ final class Job {
 
 	/** Interrupts the run that is in progress. */
 	synchronized void interrupt(String reason) {
-		Run run = this.running;
-		if (run != null && run.interruption == null) {
-			if (run.working) {
-				Loggers.OWNERSHIP.warn("Interrupting job '{}', which was due at {}, because {}", run.job, run.due,
-						reason);
-			}
-			run.interruption = reason;
-			run.thread.interrupt();
+		if (this.running != null) {
+			this.running.interrupt(reason);
 		}
 	}
 
@@ -353,8 +343,9 @@ final class Job {
 			return;
 		}
 		try {
-			if (confirm(run)) {
-				work(run);
+			if (run.confirm()) {
+				reportFollowing(run);
+				run.work(callOf(run.timetable).task());
 			}
 		}
 		finally {
@@ -385,7 +376,7 @@ final class Job {
 			else {
 				this.requested = null;
 				this.running = new Run(this.names.shown(), tenure, due.timetable(), due.time(),
-						due.manual() ? null : due.timetable().start(tenure.ledger(), due.time()));
+						due.manual() ? null : due.timetable().start(tenure.ledger(), due.time()), this.reports);
 				return this.running;
 			}
 		}
@@ -393,100 +384,24 @@ final class Job {
 		return null;
 	}
 
-	/**
-	 * Returns false if the run must not start, because the next owner might repeat it.
-	 */
-	private boolean confirm(Run run) {
-		Timetable.Start start = run.start;
-		boolean saves = start != null && start.needsConfirmation();
-		boolean confirmed = !saves || run.tenure.save();
-		synchronized (this) {
-			if (confirmed && run.tenure.isValid() && run.interruption == null) {
-				if (saves) {
-					run.timetable.onConfirmed();
-				}
-				reportStart(run);
-				return true;
-			}
-			if (start == null) {
-				this.reports.onSkipped(run.job, run.token(), run.due, "no leader answered");
-				return false;
-			}
-			run.timetable.undo(run.tenure.ledger(), start);
-			this.postponed = run.due;
+	/** Reports when the next run is due, which has to wait for this one. */
+	private synchronized void reportFollowing(Run run) {
+		if (run.isManual()) {
+			Due next = next(run.tenure);
+			report((next != null) ? next.time() : null, isPaused(run.tenure));
 		}
-		// the checkpoint may have arrived, and the next owner would leave the run out
-		run.tenure.save();
-		return false;
-	}
-
-	private void reportStart(Run run) {
-		Instant missed = (run.start != null) ? run.start.missed() : null;
-		if (missed != null) {
-			this.reports.onSkipped(run.job, run.token(), missed,
-					"no member could start it before the next run was due");
+		else {
+			report(run.timetable.following(run.tenure.ledger(), run.dueTime()), isPaused(run.tenure));
 		}
-		run.working = true;
-		this.reports.onStarted(run.job, run.token(), run.due, run.timetable.now(), run.start == null);
-		report(following(run), isPaused(run.tenure));
-	}
-
-	/** Returns when the next run is due, which has to wait for this one. */
-	private @Nullable Instant following(Run run) {
-		if (run.start != null) {
-			return run.timetable.following(run.tenure.ledger(), run.due);
-		}
-		Due next = next(run.tenure);
-		return (next != null) ? next.time() : null;
-	}
-
-	/** The scheduler handles an exception, as it does for any other task. */
-	private void work(Run run) {
-		WatchedRun watched = new WatchedRun(run.job, run.timetable, this.reports, run::hasLostKey);
-		run.watched = watched;
-		Throwable failure = null;
-		Runnable unwatch = this.reports.watch(watched);
-		try {
-			CurrentRun.runWith(run, callOf(run.timetable).task());
-		}
-		catch (Throwable ex) {
-			failure = ex;
-			throw ex;
-		}
-		finally {
-			unwatch.run();
-			failure = watched.end(failure);
-			if (recordEnd(run, failure, watched.age())) {
-				run.tenure.save();
-			}
-		}
-	}
-
-	/** Returns whether the next owner needs to know of it. */
-	private synchronized boolean recordEnd(Run run, @Nullable Throwable failure, Duration duration) {
-		run.working = false;
-		if (run.interruption != null) {
-			this.reports.onEnded(run.job, Outcome.INTERRUPTED, duration, run.interruption);
-			return false;
-		}
-		this.reports.onEnded(run.job, (failure != null) ? Outcome.FAILED : Outcome.SUCCEEDED, duration,
-				(failure != null) ? ReactiveMethodRunnable.unwrap(failure).toString() : "");
-		if (run.start == null) {
-			return false;
-		}
-		Instant overrun = run.timetable.end(run.tenure.ledger(), run.due, duration);
-		if (overrun != null) {
-			this.reports.onSkipped(run.job, run.token(), overrun, "the run before it had not ended");
-		}
-		// a job may leave its thread interrupted
-		Thread.interrupted();
-		return run.timetable.confirmsEnd();
 	}
 
 	private void finish(Run run) {
 		synchronized (this) {
 			this.running = null;
 			Thread.interrupted();
+			if (run.isPostponed()) {
+				this.postponed = run.dueTime();
+			}
 			if (this.tenure == null) {
 				giveUpPostponed(run.tenure);
 			}
@@ -500,75 +415,6 @@ final class Job {
 	}
 
 	private record Due(Timetable timetable, Instant time, boolean manual) {
-	}
-
-	static final class Run implements JobRun {
-
-		private final String job;
-
-		private final Tenure tenure;
-
-		private final Timetable timetable;
-
-		private final Instant due;
-
-		/** Null if an operator has asked for the run, which then has no record. */
-		private final Timetable.@Nullable Start start;
-
-		private final Thread thread = Thread.currentThread();
-
-		private final CompletableFuture<Void> ended = new CompletableFuture<>();
-
-		/** Whether the code of the application runs. */
-		private boolean working;
-
-		/** Why the run had to end early; null if it did not. */
-		private volatile @Nullable String interruption;
-
-		private @Nullable WatchedRun watched;
-
-		private Run(String job, Tenure tenure, Timetable timetable, Instant due, Timetable.@Nullable Start start) {
-			this.job = job;
-			this.tenure = tenure;
-			this.timetable = timetable;
-			this.due = due;
-			this.start = start;
-		}
-
-		private boolean hasLostKey() {
-			return this.interruption != null && !isOwner();
-		}
-
-		/** Whether its longest time is the only reason for an interrupt. */
-		boolean isOnlyOverdue() {
-			return this.interruption == null && this.watched != null && this.watched.isOverdue();
-		}
-
-		@Override
-		public String job() {
-			return this.job;
-		}
-
-		@Override
-		public long token() {
-			return this.tenure.token();
-		}
-
-		@Override
-		public Instant dueTime() {
-			return this.due;
-		}
-
-		@Override
-		public boolean isOwner() {
-			return this.tenure.isValid();
-		}
-
-		@Override
-		public String toString() {
-			return "Run of '" + this.job + "' that was due at " + this.due;
-		}
-
 	}
 
 }

@@ -65,7 +65,7 @@ final class ReactiveCall implements Subscriber<Object> {
 			ReflectionUtils.rethrowRuntimeException(Objects.requireNonNullElse(ex.getCause(), ex));
 		}
 		catch (InterruptedException ex) {
-			if (CurrentRun.find(Job.Run.class).filter(Job.Run::isOnlyOverdue).isPresent()) {
+			if (CurrentRun.find(Run.class).filter(Run::isOnlyOverdue).isPresent()) {
 				// cancelled work could continue during the next run, with the same token
 				await();
 				return;

@@ -10,7 +10,7 @@
  * {@link io.clusterboot.internal.spring.ownership.Singletons} claims the key of each
  * name. While this member owns it, a {@code Singleton} runs its {@code OwnedBean}s and
  * {@link io.clusterboot.internal.spring.jobs.SingletonJobs}. The locks of these classes
- * are taken in this order, and that of a job last.
+ * are taken in this order, then that of a job, and that of its run last.
  */
 @NullMarked
 package io.clusterboot.internal.spring.ownership;
