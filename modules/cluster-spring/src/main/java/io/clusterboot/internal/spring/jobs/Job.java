@@ -18,10 +18,9 @@ import io.clusterboot.internal.jobs.Tenure;
 import io.clusterboot.internal.jobs.Timetable;
 import io.clusterboot.internal.jobs.WaitingJobs;
 import io.clusterboot.internal.jobs.schedule.OncePolicy;
-import io.clusterboot.internal.jobs.schedule.RunRecord;
 import io.clusterboot.internal.jobs.schedule.Schedule;
-import io.clusterboot.internal.jobs.schedule.TriggerPolicy;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.jobs.ApplicationTrigger.Answer;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.task.TaskRejectedException;
@@ -72,9 +71,9 @@ final class Job {
 	private @Nullable Run running;
 
 	/** Null unless the only schedule is a trigger of the application. */
-	private @Nullable TriggerState trigger;
+	private @Nullable ApplicationTrigger trigger;
 
-	/** Whether a thread is in that trigger. */
+	/** Whether a thread is in that trigger, perhaps for a former tenure. */
 	private boolean asking;
 
 	/**
@@ -151,7 +150,8 @@ final class Job {
 		this.tenure = tenure;
 		this.timetables.forEach((timetable) -> timetable.takeOver(tenure));
 		Trigger own = this.calls.get(0).trigger();
-		this.trigger = (own != null) ? new TriggerState(own, (next(tenure) == null) ? clock().instant() : null) : null;
+		this.trigger = (own != null) ? new ApplicationTrigger(own, tenure, this.timetables.get(0), next(tenure) != null)
+				: null;
 		plan();
 	}
 
@@ -199,7 +199,7 @@ final class Job {
 	synchronized WaitingJobs.@Nullable Wait waiting() {
 		boolean waits = this.timer != null && this.timer.getDelay(TimeUnit.MILLISECONDS) <= 0 && this.tenure != null
 				&& this.tenure.isValid() && (this.requested != null
-						|| (!isPaused(this.tenure) && (this.trigger == null || this.trigger.openSince == null)));
+						|| (!isPaused(this.tenure) && (this.trigger == null || this.trigger.openSince() == null)));
 		return waits ? new WaitingJobs.Wait(this.names, this.calls.get(0).qualifier(), this.timerNumber) : null;
 	}
 
@@ -229,13 +229,12 @@ final class Job {
 		cancelTimer();
 		Due next = next(tenure);
 		long number = this.timerNumber;
-		TriggerState state = this.trigger;
-		if (state != null && state.openSince != null && !isDue(next)) {
+		ApplicationTrigger trigger = this.trigger;
+		if (trigger != null && trigger.openSince() != null && !isDue(next)) {
 			// the job becomes overdue if its trigger hangs or keeps failing
-			report(state.openSince, isPaused(tenure));
+			report(trigger.openSince(), isPaused(tenure));
 			if (!this.asking) {
-				setTimer(this.calls.get(0), () -> ask(number, tenure, state),
-						state.askAt(record(tenure).last(), clock().instant()));
+				setTimer(this.calls.get(0), () -> ask(number, tenure, trigger), trigger.askAt());
 			}
 			return;
 		}
@@ -256,8 +255,7 @@ final class Job {
 		}
 	}
 
-	/** Asks the trigger without a lock, as it may read a database. */
-	private void ask(long number, Tenure tenure, TriggerState state) {
+	private void ask(long number, Tenure tenure, ApplicationTrigger trigger) {
 		TriggerContext context;
 		synchronized (this) {
 			if (number != this.timerNumber) {
@@ -265,44 +263,26 @@ final class Job {
 			}
 			cancelTimer();
 			this.asking = true;
-			context = state.context(clock(), record(tenure).last());
+			context = trigger.context();
 		}
+		Answer answer = Answer.FAILED;
 		try {
-			onAnswer(tenure, state, state.trigger.nextExecution(context));
-		}
-		catch (Throwable ex) {
-			synchronized (this) {
-				state.askLater(clock().instant());
-			}
-			this.reports.notices()
-				.warn("ownership.trigger-failed", "The trigger of job '" + names().shown() + "' has failed, and is "
-						+ "asked again in " + TriggerState.RETRY.toSeconds() + " s", ex);
+			answer = trigger.ask(context, names().shown(), this.reports.notices());
 		}
 		finally {
-			synchronized (this) {
-				this.asking = false;
-				plan();
-			}
+			onAnswer(trigger, answer);
 		}
 		if (tenure.isValid()) {
 			tenure.save();
 		}
 	}
 
-	private synchronized void onAnswer(Tenure tenure, TriggerState state, @Nullable Instant answer) {
-		Instant now = clock().instant();
-		if (answer != null && !answer.isAfter(now) && isPaused(tenure)) {
-			// to skip this run would only bring the same answer again
-			state.askLater(now);
+	private synchronized void onAnswer(ApplicationTrigger trigger, Answer answer) {
+		this.asking = false;
+		if (this.tenure != null && trigger.equals(this.trigger)) {
+			trigger.onAnswer(answer, isPaused(this.tenure));
 		}
-		else if (this.tenure != null && state.equals(this.trigger)) {
-			state.openSince = null;
-			tenure.ledger().set(schedules().get(0), TriggerPolicy.plan(record(tenure), answer, now));
-		}
-	}
-
-	private RunRecord record(Tenure tenure) {
-		return tenure.ledger().get(schedules().get(0));
+		plan();
 	}
 
 	private static boolean isDue(@Nullable Due due) {
@@ -364,7 +344,7 @@ final class Job {
 		this.postponed = null;
 		if (due != null && isDue(due)) {
 			if (this.trigger != null && !due.manual()) {
-				this.trigger.onRun(due.time(), due.timetable().now());
+				this.trigger.onRun(due.time());
 			}
 			if (!tenure.isValid()) {
 				this.postponed = due.time();

@@ -3,8 +3,9 @@
  * {@link io.clusterboot.internal.spring.jobs.SingletonJobs} makes a {@code Job} of each
  * {@code JobDefinition}. A job decides what is due next, and sets a timer through a
  * {@code ScheduledCall}. When the timer fires, a {@code Run} gets the confirmation of the
- * leader, does the work, and records it. The rules and the records of jobs are in
- * {@code io.clusterboot.internal.jobs}.
+ * leader, does the work, and records it. If only a trigger of the application knows the
+ * times, the job gets each one from an {@code ApplicationTrigger}. The rules and the
+ * records of jobs are in {@code io.clusterboot.internal.jobs}.
  */
 @NullMarked
 package io.clusterboot.internal.spring.jobs;
