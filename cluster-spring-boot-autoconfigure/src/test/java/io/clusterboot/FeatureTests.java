@@ -30,7 +30,7 @@ class FeatureTests {
 			Map.entry("integration", ""),
 			Map.entry("jobs", "CronPolicy IntervalPolicy JobCommand JobCommandException JobCommandHandler "
 					+ "JobDefinition JobReports LocalJob OncePolicy ReactiveMethodRunnable Retirement SchedulePolicy "
-					+ "ScheduledCall SingletonJobs SpringCron TriggerPolicy"),
+					+ "ScheduledCall SingletonJobs SpareThreads SpringCron TriggerPolicy"),
 			Map.entry("load", ""),
 			Map.entry("messaging", "AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
 					+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour EncodedPayload GenericTypes "

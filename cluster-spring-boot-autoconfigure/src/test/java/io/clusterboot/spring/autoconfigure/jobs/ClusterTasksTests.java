@@ -370,6 +370,35 @@ class ClusterTasksTests {
 	@Test
 	@Tag("slow")
 	@Tag("patient")
+	void aTriggerIsAskedWhileAnotherTaskOccupiesTheScheduler() {
+		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
+		CompletableFuture<Void> otherTask = new CompletableFuture<>();
+		with(this.application, (registrar, journal) -> kept[0] = registrar).run((context) -> {
+			Journal journal = GuardedApplication.journal(context);
+			kept[0].scheduleOneTimeTask(new OneTimeTask(() -> {
+				journal.add("occupied");
+				otherTask.join();
+			}, Duration.ZERO));
+			try {
+				journal.awaitEntries("occupied");
+				ClusterTasks.onOneMember("invoices")
+					.schedule(kept[0], new TriggerTask(() -> journal.add("run"), (last) -> {
+						journal.add("asked");
+						return (last.lastCompletion() == null) ? Instant.now().plus(OFTEN) : null;
+					}));
+				journal.awaitEntries("asked");
+				assertThat(journal.count("run")).as("a run needs the scheduler").isZero();
+			}
+			finally {
+				otherTask.complete(null);
+			}
+			journal.awaitEntries("run");
+		});
+	}
+
+	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void theDelayOfASingleRunThatIsScheduledAgainBeginsAnew() {
 		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
 		Duration delay = Duration.ofDays(1);

@@ -48,6 +48,8 @@ final class Job {
 
 	private final TaskScheduler scheduler;
 
+	private final SpareThreads spareThreads;
+
 	private final JobReports reports;
 
 	private JobNames names;
@@ -76,18 +78,22 @@ final class Job {
 	/** Whether a thread is in that trigger, perhaps for a former tenure. */
 	private boolean asking;
 
+	/** What the present timer does, if it is due and asks the trigger. */
+	private @Nullable Runnable dueQuestion;
+
 	/**
 	 * Creates a job.
 	 * @param appeared returns the same time for jobs that appear together, whose records
 	 * then take less room
 	 * @param repeats whether a run is repeated if it was interrupted
 	 */
-	Job(JobNames names, List<ScheduledCall> calls, boolean repeats, TaskScheduler scheduler, JobReports reports,
-			Function<Clock, Instant> appeared) {
+	Job(JobNames names, List<ScheduledCall> calls, boolean repeats, TaskScheduler scheduler, SpareThreads spareThreads,
+			JobReports reports, Function<Clock, Instant> appeared) {
 		this.method = names.method();
 		this.bean = names.bean();
 		this.names = names;
 		this.scheduler = scheduler;
+		this.spareThreads = spareThreads;
 		this.reports = reports;
 		this.calls = calls;
 		for (ScheduledCall call : calls) {
@@ -234,7 +240,7 @@ final class Job {
 			// the job becomes overdue if its trigger hangs or keeps failing
 			report(trigger.openSince(), isPaused(tenure));
 			if (!this.asking) {
-				setTimer(this.calls.get(0), () -> ask(number, tenure, trigger), trigger.askAt());
+				setQuestion(() -> ask(number, tenure, trigger), trigger.askAt());
 			}
 			return;
 		}
@@ -252,6 +258,29 @@ final class Job {
 		catch (TaskRejectedException ex) {
 			// An application that stops shuts its scheduler down before its singletons.
 			Loggers.OWNERSHIP.debug("'{}' is not scheduled again", this.names.shown(), ex);
+		}
+	}
+
+	/**
+	 * The first of three threads asks the trigger: that of the run which has just ended,
+	 * another one of the scheduler, or a spare one.
+	 */
+	private void setQuestion(Runnable question, Instant time) {
+		Duration delay = Duration.between(clock().instant(), time);
+		this.dueQuestion = (delay.isNegative() || delay.isZero()) ? question : null;
+		setTimer(this.calls.get(0), question, time);
+		if (this.timer != null) {
+			this.spareThreads.backUp(question, delay);
+		}
+	}
+
+	private void askIfDue() {
+		Runnable question;
+		synchronized (this) {
+			question = this.dueQuestion;
+		}
+		if (question != null) {
+			question.run();
 		}
 	}
 
@@ -291,6 +320,7 @@ final class Job {
 
 	private void cancelTimer() {
 		this.timerNumber++;
+		this.dueQuestion = null;
 		if (this.timer != null) {
 			this.timer.cancel(false);
 			this.timer = null;
@@ -319,18 +349,19 @@ final class Job {
 
 	private void onTimer(long number) {
 		Run run = begin(number);
-		if (run == null) {
-			return;
-		}
-		try {
-			if (run.confirm()) {
-				reportFollowing(run);
-				run.work(callOf(run.timetable).task());
+		if (run != null) {
+			try {
+				if (run.confirm()) {
+					reportFollowing(run);
+					run.work(callOf(run.timetable).task());
+				}
+			}
+			finally {
+				finish(run);
 			}
 		}
-		finally {
-			finish(run);
-		}
+		// not after an exception, which the scheduler handles first, as for any task
+		askIfDue();
 	}
 
 	/** Records the run that is due; null if there is none. */

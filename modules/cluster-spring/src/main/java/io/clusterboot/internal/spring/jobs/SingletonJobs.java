@@ -57,6 +57,8 @@ public final class SingletonJobs implements WaitingJobs {
 
 	private @Nullable TaskScheduler scheduler;
 
+	private @Nullable SpareThreads spareThreads;
+
 	private volatile @Nullable JobReports reports;
 
 	private boolean canRun;
@@ -151,11 +153,13 @@ public final class SingletonJobs implements WaitingJobs {
 	 * @param scheduler null until Spring has chosen it
 	 * @param canRun whether this member takes part in the singleton at the moment
 	 */
-	public synchronized void activate(@Nullable TaskScheduler scheduler, JobReports reports, boolean canRun) {
+	public synchronized void activate(@Nullable TaskScheduler scheduler, SpareThreads spareThreads, JobReports reports,
+			boolean canRun) {
 		if (this.canRun != canRun) {
 			this.reported.keySet().forEach((job) -> reports.onDeclared(job, this.name, this.role, canRun));
 		}
 		this.scheduler = scheduler;
+		this.spareThreads = spareThreads;
 		this.reports = reports;
 		this.canRun = canRun;
 		update();
@@ -163,10 +167,10 @@ public final class SingletonJobs implements WaitingJobs {
 
 	/** Creates, names, reports and starts the jobs that are new. */
 	private void update() {
-		if (this.scheduler == null || this.reports == null) {
+		if (this.scheduler == null || this.spareThreads == null || this.reports == null) {
 			return;
 		}
-		List<Job> jobs = createJobs(this.scheduler, this.reports);
+		List<Job> jobs = createJobs(this.scheduler, this.spareThreads, this.reports);
 		// a bean that replaces another one waits for the run of that one
 		List<Job> starting = (this.claim == null) ? List.of()
 				: jobs.stream()
@@ -184,7 +188,7 @@ public final class SingletonJobs implements WaitingJobs {
 		}
 	}
 
-	private List<Job> createJobs(TaskScheduler scheduler, JobReports reports) {
+	private List<Job> createJobs(TaskScheduler scheduler, SpareThreads spareThreads, JobReports reports) {
 		Map<String, Integer> beansByMethod = new HashMap<>();
 		Set<List<String>> taken = new HashSet<>();
 		for (JobDefinition definition : this.definitions) {
@@ -203,7 +207,7 @@ public final class SingletonJobs implements WaitingJobs {
 					definition.ofClass || beansByMethod.size() > 1,
 					beansByMethod.getOrDefault(definition.method, 0) > 1);
 			if (job == null) {
-				job = new Job(names, definition.calls, definition.repeats, scheduler, reports,
+				job = new Job(names, definition.calls, definition.repeats, scheduler, spareThreads, reports,
 						(clock) -> appeared.computeIfAbsent(clock, Clock::instant));
 				definition.job = job;
 			}

@@ -11,6 +11,7 @@ import io.clusterboot.LoadChangedEvent;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.jobs.JobReports;
 import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.spring.jobs.SpareThreads;
 import io.clusterboot.internal.spring.membership.BackgroundTask;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.settings.ClusterSettings;
@@ -23,7 +24,7 @@ import org.springframework.context.SmartLifecycle;
  * runs. A context that is paused or stopped hands them over, and takes part again when it
  * starts.
  */
-public final class SingletonLifecycle implements SmartLifecycle {
+public final class SingletonLifecycle implements SmartLifecycle, AutoCloseable {
 
 	private final Singletons singletons;
 
@@ -48,7 +49,8 @@ public final class SingletonLifecycle implements SmartLifecycle {
 	public SingletonLifecycle(Singletons singletons, Cluster cluster, ClusterSettings settings,
 			DefaultOwnership ownership, JobReports jobs, ContextEnd end, Supplier<Duration> timeout) {
 		this.singletons = singletons;
-		this.node = new Singletons.Node(new SingletonClaims(ownership), settings.roles(), jobs);
+		this.node = new Singletons.Node(new SingletonClaims(ownership), settings.roles(), jobs,
+				new SpareThreads(NodeServices.of(cluster)));
 		this.cluster = cluster;
 		this.jobs = jobs;
 		this.end = end;
@@ -141,6 +143,11 @@ public final class SingletonLifecycle implements SmartLifecycle {
 	@Override
 	public boolean isRunning() {
 		return this.running;
+	}
+
+	@Override
+	public void close() {
+		this.node.spareThreads().close();
 	}
 
 }

@@ -20,6 +20,7 @@ import io.clusterboot.internal.jobs.Retirement;
 import io.clusterboot.internal.ownership.SingletonClaim.Purpose;
 import io.clusterboot.internal.spring.beans.PlacedWork;
 import io.clusterboot.internal.spring.jobs.JobDefinition;
+import io.clusterboot.internal.spring.jobs.SpareThreads;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
 
@@ -250,7 +251,8 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 		this.node = null;
 		if (closed != null) {
 			this.byName.values()
-				.forEach((singleton) -> singleton.jobs().activate(this.scheduler, closed.reports(), false));
+				.forEach((singleton) -> singleton.jobs()
+					.activate(this.scheduler, closed.spareThreads(), closed.reports(), false));
 		}
 	}
 
@@ -267,7 +269,7 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 
 	private void update(Singleton singleton) {
 		if (this.node != null) {
-			singleton.jobs().activate(this.scheduler, this.node.reports(), canRun(singleton));
+			singleton.jobs().activate(this.scheduler, this.node.spareThreads(), this.node.reports(), canRun(singleton));
 			updateClaim(singleton);
 		}
 	}
@@ -365,7 +367,7 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 	}
 
 	/** What the singletons need of this member. */
-	record Node(SingletonClaims claims, Set<String> roles, JobReports reports) {
+	record Node(SingletonClaims claims, Set<String> roles, JobReports reports, SpareThreads spareThreads) {
 	}
 
 }

@@ -33,10 +33,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mockito.ArgumentCaptor;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.TriggerContext;
 import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.util.Assert;
 
@@ -64,6 +66,8 @@ class JobTests {
 	private static final SchedulePolicy TRIGGER = new TriggerPolicy();
 
 	private final SteppedScheduler scheduler = new SteppedScheduler("2026-12-20T12:00:30Z");
+
+	private final SpareThreads spareThreads = mock();
 
 	private final JobReports reports = mock();
 
@@ -585,6 +589,81 @@ class JobTests {
 	}
 
 	@Test
+	void aSpareThreadAsksTheTriggerOfEachNewOwnerWhileTheSchedulerIsBusy() {
+		this.scheduler.future = mock();
+		this.trigger = this::nextFullMinute;
+		this.work = this::crash;
+		for (int owner = 0; owner < 2; owner++) {
+			takeOver(TRIGGER);
+			lastSpareTask(Duration.ZERO).run();
+			occupyScheduler(60);
+			pass(0);
+		}
+		assertThat(this.runs).containsExactly("01:00", "02:00");
+	}
+
+	@Test
+	void aSpareThreadAsksAgainAfterAFailedRunAndAFailedAnswer() {
+		this.scheduler.future = mock();
+		this.trigger = mock();
+		given(this.trigger.nextExecution(any())).willAnswer((call) -> nextFullMinute(call.getArgument(0)))
+			.willThrow(new IllegalStateException("no database"))
+			.willAnswer((call) -> nextFullMinute(call.getArgument(0)));
+		this.work = () -> {
+			this.scheduler.becomeBusy();
+			throw new IllegalStateException("no printer");
+		};
+		takeOver(TRIGGER);
+		pass(30);
+		assertThat(this.scheduler.failures).hasSize(1);
+		then(this.trigger).should().nextExecution(any());
+		lastSpareTask(Duration.ZERO).run();
+		occupyScheduler(5);
+		lastSpareTask(Duration.ofSeconds(5)).run();
+		occupyScheduler(60);
+		pass(0);
+		assertThat(this.runs).containsExactly("01:00", "02:00");
+	}
+
+	@Test
+	void aSpareThreadLeavesOutAQuestionThatTheSchedulerHasAsked() {
+		this.scheduler.future = mock();
+		this.trigger = mock();
+		takeOver(TRIGGER);
+		pass(0);
+		lastSpareTask(Duration.ZERO).run();
+		then(this.trigger).should().nextExecution(any());
+	}
+
+	@Test
+	void theThreadOfARunAsksTheTriggerBeforeItTakesAnotherTask() {
+		this.trigger = this::nextFullMinute;
+		this.work = this.scheduler::becomeBusy;
+		takeOver(TRIGGER);
+		pass(30);
+		occupyScheduler(70);
+		pass(0);
+		assertThat(this.runs).containsExactly("01:00", "02:00");
+	}
+
+	@Test
+	void aTriggerThatHangsAfterARunDelaysNoHandOver() {
+		List<CompletableFuture<Void>> ends = new ArrayList<>();
+		this.work = this.scheduler::becomeBusy;
+		this.trigger = (context) -> {
+			if (!this.runs.isEmpty()) {
+				ends.add(CompletableFuture.runAsync(this::handOver));
+				assertThat(ends.get(0)).succeedsWithin(Patience.LIMIT);
+			}
+			return nextFullMinute(context);
+		};
+		takeOver(TRIGGER);
+		pass(30);
+		assertThat(ends).hasSize(1);
+		assertThat(this.notices.count("ownership.trigger-failed")).isZero();
+	}
+
+	@Test
 	void anOwnerWithASlowClockDoesNotRepeatTheRunOfATrigger() {
 		this.trigger = (context) -> context.getClock().instant().truncatedTo(ChronoUnit.MINUTES).plusSeconds(60);
 		takeOver(TRIGGER);
@@ -694,6 +773,21 @@ class JobTests {
 			.containsExactlyElementsOf(Stream.iterate(1, (i) -> i + 1).limit(50).map("%02d:00"::formatted).toList());
 	}
 
+	/** Like a trigger that calls {@link Instant#now}, it ignores its context. */
+	private Instant nextFullMinute(TriggerContext ignored) {
+		return this.scheduler.now.truncatedTo(ChronoUnit.MINUTES).plusSeconds(60);
+	}
+
+	private Runnable lastSpareTask(Duration delay) {
+		ArgumentCaptor<Runnable> task = ArgumentCaptor.captor();
+		then(this.spareThreads).should(atLeastOnce()).backUp(task.capture(), eq(delay));
+		return task.getValue();
+	}
+
+	private void occupyScheduler(int seconds) {
+		this.scheduler.now = this.scheduler.now.plusSeconds(seconds);
+	}
+
 	private void takeOver(SchedulePolicy... policies) {
 		declare(policies);
 		grant();
@@ -713,7 +807,7 @@ class JobTests {
 						.toList());
 			this.owner.jobs().add(this.definition);
 		}
-		this.owner.jobs().activate(this.scheduler, this.reports, true);
+		this.owner.jobs().activate(this.scheduler, this.spareThreads, this.reports, true);
 	}
 
 	private void grant() {

@@ -32,6 +32,8 @@ final class SteppedScheduler extends ConcurrentTaskScheduler {
 	/** What stands for each timer. */
 	ScheduledFuture<?> future;
 
+	private boolean busy;
+
 	private final Queue<Timer> timers = new PriorityQueue<>(Comparator.comparing(Timer::time));
 
 	SteppedScheduler(String start) {
@@ -69,9 +71,15 @@ final class SteppedScheduler extends ConcurrentTaskScheduler {
 		return this.future;
 	}
 
+	/** Starts no further task in the present step, as if another one had the thread. */
+	void becomeBusy() {
+		this.busy = true;
+	}
+
 	void pass(Duration time) {
+		this.busy = false;
 		Instant end = this.now.plus(time);
-		while (!this.timers.isEmpty() && !this.timers.peek().time().isAfter(end)) {
+		while (!this.busy && !this.timers.isEmpty() && !this.timers.peek().time().isAfter(end)) {
 			Timer timer = this.timers.remove();
 			this.now = timer.time().isAfter(this.now) ? timer.time() : this.now;
 			try {

@@ -61,7 +61,7 @@ class SingletonTests {
 		given(this.reports.watch(any())).willReturn(mock(Runnable.class));
 		given(this.reports.collectCheckpoints(any())).willReturn(CompletableFuture.completedFuture(null));
 		given(this.claim.saveCheckpoint(any())).willReturn(true);
-		this.singleton.jobs().activate(this.scheduler, this.reports, true);
+		this.singleton.jobs().activate(this.scheduler, mock(), this.reports, true);
 	}
 
 	@AfterEach
