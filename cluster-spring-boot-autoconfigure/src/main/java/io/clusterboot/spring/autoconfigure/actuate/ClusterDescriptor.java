@@ -25,6 +25,7 @@ import io.clusterboot.Unreachability;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.UncallableMember;
+import io.clusterboot.internal.logging.CredentialMask;
 import io.clusterboot.internal.publishing.KeyWait;
 import io.clusterboot.ownership.OwnedKey;
 import org.jspecify.annotations.Nullable;
@@ -137,8 +138,8 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 		Map<String, String> roleLeaders = new TreeMap<>();
 		state.roleLeaders().forEach((role, leader) -> roleLeaders.put(role, leader.address().toString()));
 		return new ClusterDescriptor(state.name(), (state.clusterId() != null) ? state.clusterId().toString() : null,
-				state.view(), state.agreed(), state.blockedBy(), SelfDescriptor.of(state), address(state.leader()),
-				address(state.oldest()), roleLeaders,
+				state.view(), state.agreed(), state.blockedBy().stream().map(CredentialMask::inText).toList(),
+				SelfDescriptor.of(state), address(state.leader()), address(state.oldest()), roleLeaders,
 				state.members().stream().map((member) -> MemberDescriptor.of(member, sanitizer)).toList(),
 				state.unreachable().stream().map(UnreachableDescriptor::of).toList(),
 				state.suspected().stream().map(UnreachableDescriptor::of).toList(),

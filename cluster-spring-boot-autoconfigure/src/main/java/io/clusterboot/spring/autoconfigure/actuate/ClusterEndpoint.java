@@ -28,6 +28,7 @@ import io.clusterboot.internal.jobs.ClusterJobs;
 import io.clusterboot.internal.jobs.JobCommand;
 import io.clusterboot.internal.jobs.JobCommandException;
 import io.clusterboot.internal.jobs.JobStatus;
+import io.clusterboot.internal.logging.CredentialMask;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.ownership.LockStatus;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -66,12 +67,6 @@ public class ClusterEndpoint {
 
 	/** Longer than a command for a job takes to fail with its own reason. */
 	private static final Duration JOB_COMMAND_TIMEOUT = Duration.ofSeconds(6);
-
-	/**
-	 * The key with which sanitizing functions receive the exception of a run or an
-	 * entity.
-	 */
-	private static final String FAILURE_KEY = "clusterboot.job.failure";
 
 	private static final Duration DRAIN_REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
@@ -162,9 +157,10 @@ public class ClusterEndpoint {
 		return all;
 	}
 
-	/** The problem of a query quotes an exception of the application. */
+	/** The problem of a query quotes an exception of the application, others an id. */
 	private String messageOf(Finding problem) {
-		return problem.state().startsWith("unread-") ? maskFailure(problem.detail()) : problem.detail();
+		return problem.state().startsWith("unread-") ? maskFailure(problem.detail())
+				: CredentialMask.inText(problem.detail());
 	}
 
 	@Nullable List<OwnedKey> owners() {
@@ -417,7 +413,7 @@ public class ClusterEndpoint {
 	}
 
 	private String maskFailure(String failure) {
-		return CredentialMask.apply(sanitize(FAILURE_KEY, failure));
+		return CredentialMask.inException(sanitize(CredentialMask.FAILURE_KEY, failure));
 	}
 
 	private String sanitize(String key, String value) {

@@ -49,7 +49,8 @@ sealed interface EntityHostDescriptor {
 		static List<FailingId> of(EntityStatistics.Listed listed, UnaryOperator<String> mask) {
 			return listed.examples()
 				.stream()
-				.map((one) -> new FailingId(one.id(), one.failures(), mask.apply(one.cause())))
+				.map((one) -> new FailingId(io.clusterboot.internal.logging.CredentialMask.inText(one.id()),
+						one.failures(), mask.apply(one.cause())))
 				.toList();
 		}
 

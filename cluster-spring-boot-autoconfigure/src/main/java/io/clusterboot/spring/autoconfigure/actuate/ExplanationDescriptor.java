@@ -17,6 +17,7 @@ import io.clusterboot.Unreachability;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.health.UncallableMember;
 import io.clusterboot.internal.history.HistoryEntryType;
+import io.clusterboot.internal.logging.CredentialMask;
 import io.clusterboot.internal.publishing.KeyWait;
 import io.clusterboot.internal.transport.HostLookup;
 
@@ -44,7 +45,7 @@ record ExplanationDescriptor(String address, boolean member, String answer,
 		String answer = member.map((present) -> describe(present, state))
 			.orElseGet(() -> absence(address, state, history));
 		return new ExplanationDescriptor(address.toString(), member.isPresent(),
-				answer + calls(address, state, uncallable) + votes(address, state),
+				CredentialMask.inText(answer + calls(address, state, uncallable) + votes(address, state)),
 				HistoryDescriptor.of(history).entries());
 	}
 

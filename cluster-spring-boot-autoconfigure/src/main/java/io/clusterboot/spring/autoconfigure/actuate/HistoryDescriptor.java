@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.actuate;
 import java.util.List;
 
 import io.clusterboot.HistoryEntry;
+import io.clusterboot.internal.logging.CredentialMask;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
@@ -15,8 +16,8 @@ record HistoryDescriptor(List<Entry> entries) implements OperationResponseBody {
 
 	static HistoryDescriptor of(List<HistoryEntry> history) {
 		return new HistoryDescriptor(history.stream()
-			.map((entry) -> new Entry(entry.time().toString(), entry.type(), entry.node(), entry.message(),
-					entry.recordedBy().toString()))
+			.map((entry) -> new Entry(entry.time().toString(), entry.type(), entry.node(),
+					CredentialMask.inText(entry.message()), entry.recordedBy().toString()))
 			.toList());
 	}
 

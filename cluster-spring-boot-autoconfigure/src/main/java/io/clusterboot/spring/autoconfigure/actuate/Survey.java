@@ -15,6 +15,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.logging.CredentialMask;
 import io.clusterboot.internal.sharing.Question;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
@@ -41,7 +42,8 @@ record Survey(ClusterState state, @Nullable Messenger messenger, UnaryOperator<S
 				(member, messenger) -> question.ask(member.id(), subject, messenger, TIMEOUT)
 					.thenApply((all) -> all.stream()
 						.map((one) -> new Row(member.address().toString(), one.state(),
-								one.state().equals(Lookup.FAILING) ? this.mask.apply(one.detail()) : one.detail()))
+								one.state().equals(Lookup.FAILING) ? this.mask.apply(one.detail())
+										: CredentialMask.inText(one.detail())))
 						.toList()),
 				(member, reason) -> List
 					.of(new Row(member.address().toString(), Lookup.UNKNOWN, "No answer: " + reason)));
