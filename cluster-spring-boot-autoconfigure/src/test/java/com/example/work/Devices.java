@@ -2,6 +2,7 @@ package com.example.work;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.clusterboot.entities.EntityContext;
@@ -44,7 +45,9 @@ class Devices {
 
 		private final Gateway gateway;
 
-		private Connection connection;
+		private volatile Connection connection;
+
+		private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
 		DeviceConnection(JdbcClient jdbc, Gateway gateway) {
 			this.jdbc = jdbc;
@@ -53,11 +56,19 @@ class Devices {
 
 		@Override
 		public void activate(EntityContext context) {
-			this.connection = this.gateway.connect(context.id(),
-					(reading) -> context.submit(() -> store(context.id(), reading)).join(),
-					(lost) -> context.submit(() -> {
-						throw new UncheckedIOException(lost);
-					}).join());
+			Consumer<String> onReading = (reading) -> submit(context, () -> store(context.id(), reading));
+			Consumer<IOException> onLoss = (lost) -> submit(context, () -> {
+				throw new UncheckedIOException(lost);
+			});
+			this.connection = this.gateway.connect(context.id(), onReading, onLoss);
+		}
+
+		private void submit(EntityContext context, Runnable task) {
+			// The cluster logs a task that fails or is dropped.
+			this.last = this.last.exceptionally((logged) -> null).thenCompose((done) -> context.submit(task));
+			if (this.connection != null) {
+				this.last.join();
+			}
 		}
 
 		@Override
@@ -75,7 +86,9 @@ class Devices {
 
 	interface Gateway {
 
-		/** Calls the listeners on the thread of the connection. */
+		/**
+		 * Calls the listeners on the thread of the connection, also before it returns.
+		 */
 		Connection connect(String id, Consumer<String> onReading, Consumer<IOException> onLoss);
 
 	}

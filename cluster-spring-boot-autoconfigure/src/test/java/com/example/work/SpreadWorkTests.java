@@ -27,10 +27,13 @@ import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -132,6 +135,32 @@ class SpreadWorkTests {
 	}
 
 	@Test
+	void readingsThatPrecedeTheConfirmationOfAConnectionAreStoredInOrder() {
+		execute("create table device (id varchar); create table reading (id serial, device varchar, text varchar)");
+		FakeGateway gateway = new FakeGateway();
+		// More than a mailbox holds.
+		gateway.early = IntStream.range(0, 1500).mapToObj(String::valueOf).toList();
+		replica(Devices.class, DeviceConnection.class).withBean(FakeGateway.class, () -> gateway).run((context) -> {
+			context.getBean(Devices.class).add("pump");
+			await().atMost(Patience.LIMIT).until(() -> count("reading") >= gateway.early.size());
+		});
+		assertThat(this.jdbc.sql("select text from reading order by id").query(String.class).list())
+			.isEqualTo(gateway.early);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void earlyReadingsThatAreNotStoredAreLogged(CapturedOutput output) {
+		execute("create table device (id varchar); create table reading (device varchar, text varchar(5))");
+		FakeGateway gateway = new FakeGateway();
+		gateway.early = List.of("too long", "next");
+		replica(Devices.class, DeviceConnection.class).withBean(FakeGateway.class, () -> gateway).run((context) -> {
+			context.getBean(Devices.class).add("pump");
+			await().atMost(Patience.LIMIT).untilAsserted(() -> assertThat(output).contains("too long", "Task dropped"));
+		});
+	}
+
+	@Test
 	void jobBillsEachTenantAlthoughOneFails() {
 		execute("""
 				create table tenant (id varchar, billed timestamp with time zone, check (id <> 'broken' or billed is null));
@@ -193,9 +222,9 @@ class SpreadWorkTests {
 
 		final AtomicBoolean refuseNext = new AtomicBoolean();
 
-		/**
-		 * The device sends its first reading while the entity is still being activated.
-		 */
+		volatile List<String> early = List.of("hello");
+
+		/** Delivers the early readings before it confirms the connection. */
 		@Override
 		public Devices.Connection connect(String id, Consumer<String> onReading, Consumer<IOException> onLoss) {
 			if (this.refuseNext.getAndSet(false)) {
@@ -203,7 +232,8 @@ class SpreadWorkTests {
 			}
 			FakeConnection connection = new FakeConnection(Executors.newSingleThreadExecutor(), onReading, onLoss);
 			this.open.put(id, connection);
-			connection.receive("hello");
+			assertThat(CompletableFuture.runAsync(() -> this.early.forEach(onReading), connection.thread))
+				.succeedsWithin(Patience.LIMIT);
 			return () -> {
 				connection.close();
 				this.open.remove(id, connection);

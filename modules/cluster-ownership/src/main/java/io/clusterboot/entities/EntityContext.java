@@ -39,7 +39,9 @@ public interface EntityContext {
 	/**
 	 * Hands this instance a task from any thread, such as that of a connection. It does
 	 * not wait for the task. Tasks run like timers, in the order in which they are
-	 * submitted. If one throws an exception, the instance is discarded.
+	 * submitted. If one throws an exception, the instance is discarded. A task runs only
+	 * after {@link EntityLifecycle#activate activate} has returned, so {@code activate}
+	 * must not wait for it, even through another thread.
 	 * @param task the task
 	 * @return completes when the task has run, and fails with its exception. It fails
 	 * with an {@link io.clusterboot.messaging.UndeliveredException} if the task never
