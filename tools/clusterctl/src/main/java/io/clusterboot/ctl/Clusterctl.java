@@ -321,10 +321,12 @@ public final class Clusterctl {
 		printResult("'" + job.text() + "' has started");
 	}
 
-	@Command(description = "Skips the scheduled runs of a job until it is resumed.")
+	@Command(description = "Skips the scheduled runs of a job until it is resumed, or all members stop.")
 	void pause(@Parameters(paramLabel = "JOB") Name job) {
 		send("pause", job);
 		printResult("'" + job.text() + "' is paused");
+		write(this.err,
+				List.of("The pause is kept in memory. If all members stop, the job runs again after their restart"));
 	}
 
 	@Command(description = "Ends the pause of a job.")

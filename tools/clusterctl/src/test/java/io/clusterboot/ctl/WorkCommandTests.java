@@ -201,6 +201,17 @@ class WorkCommandTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			pause bill        | 'bill' is paused
+			pause bill --json | {"message":"'bill' is paused"}
+			""")
+	void namesTheLimitOfAPauseOnlyOnStandardError(String command, String printed) {
+		assertThat(run(command)).isZero();
+		assertThat(this.out.toString().lines()).containsExactly(printed);
+		assertThat(this.err.toString()).contains("If all members stop, the job runs again");
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "jobs", "jobs bill", "run bill", "pause bill", "resume bill", "entities" })
 	void tellsANodeThatIsTooOldFromAWrongUrl(String command) {
 		this.answers.remove("/jobs");

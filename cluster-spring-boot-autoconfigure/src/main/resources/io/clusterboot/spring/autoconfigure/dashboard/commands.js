@@ -31,7 +31,8 @@ export function moveSingleton(singleton) {
 export function changeJob(operation, job, onAccepted) {
 	const [question, effect] = {
 		run: [`Run ${job} now?`, "Its owner starts a run, also if the job is paused. The schedule stays as it is."],
-		pause: [`Pause ${job}?`, "Scheduled runs are skipped until you resume the job. A run that has started continues."],
+		pause: [`Pause ${job}?`, "Scheduled runs are skipped until you resume the job. A run that has started continues. "
+			+ "The pause is kept in memory. If all members stop, the job runs again after their restart."],
 		resume: [`Resume ${job}?`, "The job runs again when it is due. Skipped runs are not made up for."],
 	}[operation];
 	confirm(question, effect, () => write([], { operation, singleton: job }).then(onAccepted));

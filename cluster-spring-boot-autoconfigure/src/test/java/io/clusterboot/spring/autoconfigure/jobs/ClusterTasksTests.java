@@ -240,6 +240,21 @@ class ClusterTasksTests {
 	}
 
 	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	@Tag("slow")
+	@Tag("patient")
+	void aPauseEndsWithTheLastMemberAsItsLogLineSays(CapturedOutput output) {
+		ApplicationContextRunner member = with(this.application, (registrar,
+				journal) -> ClusterTasks.onOneMember("invoices").schedule(registrar, often(() -> journal.add("run"))));
+		member.run((context) -> {
+			awaitOwner(context, "invoices");
+			execute(context, JobCommand.PAUSE, "invoices");
+		});
+		assertThat(output).containsPattern("Job 'invoices' was paused by .* If all members stop, the job runs again");
+		member.run((context) -> GuardedApplication.journal(context).awaitEntries("run"));
+	}
+
+	@Test
 	@Tag("slow")
 	@Tag("patient")
 	void aSubclassOfATriggerIsAsked() {

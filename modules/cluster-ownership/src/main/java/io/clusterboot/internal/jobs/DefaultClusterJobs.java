@@ -32,6 +32,8 @@ public final class DefaultClusterJobs implements ClusterJobs, AutoCloseable {
 
 	private static final String HANDLER = "clusterboot.jobs.command";
 
+	private static final String PAUSE_LIMIT = "The pause is kept in memory. If all members stop, the job runs again after their restart";
+
 	/**
 	 * Longer than an owner without a timeout factor waits for the confirmation of a
 	 * checkpoint. It does not grow, as the endpoint must answer before its clients give
@@ -173,11 +175,11 @@ public final class DefaultClusterJobs implements ClusterJobs, AutoCloseable {
 			JobCommand command = JobCommand.valueOf(request.getCommand());
 			refusePauseDuringUpdate(command, this.cluster.state());
 			this.handler.execute(command, request.getSingleton(), request.getName());
-			Loggers.OWNERSHIP.info("Job '{}' {} by a command at {}", request.getName(), switch (command) {
+			Loggers.OWNERSHIP.info("Job '{}' {} by a command at {}{}", request.getName(), switch (command) {
 				case RUN -> "was started";
 				case PAUSE -> "was paused";
 				case RESUME -> "was resumed";
-			}, message.sender().address());
+			}, message.sender().address(), (command == JobCommand.PAUSE) ? ". " + PAUSE_LIMIT : "");
 			// so that the member that was asked shows the result
 			this.board.flush().join();
 			return JobCommandResponse.getDefaultInstance();
