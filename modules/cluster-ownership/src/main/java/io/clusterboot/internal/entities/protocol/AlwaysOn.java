@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class AlwaysOn {
 
+	private static final long FIRST_PAUSE_MS = 100;
+
 	private static final long LONGEST_PAUSE_MS = 30_000;
 
 	/** Keeps an entity that passivates itself at once from spinning. */
@@ -28,7 +30,19 @@ final class AlwaysOn {
 	 */
 	private static final long SOUND_MS = 10_000;
 
+	/**
+	 * An instance that still does its work after this time ends the doubling of pauses.
+	 */
+	private static final long WORKING_MS = 1000;
+
+	/** With more failures in a row, an id is chronic. */
+	private static final int RECENT_FAILURES = 3;
+
 	private static final int MAX_EXAMPLES = 10;
+
+	private static final Comparator<ListedId> BY_END_OF_PAUSE = Comparator
+		.<ListedId>comparingLong((listed) -> listed.wakeAt)
+		.thenComparing((listed) -> listed.id);
 
 	/** Null until the list has been read. */
 	@Nullable IdList list;
@@ -38,12 +52,15 @@ final class AlwaysOn {
 
 	private final Set<ListedId> due = new LinkedHashSet<>();
 
-	private final NavigableSet<ListedId> paused = new TreeSet<>(
-			Comparator.<ListedId>comparingLong((listed) -> listed.wakeAt).thenComparing((listed) -> listed.id));
+	/** The ids in a pause that have worked until recently. They go first. */
+	private final NavigableSet<ListedId> paused = new TreeSet<>(BY_END_OF_PAUSE);
+
+	/** The other ids in a pause. */
+	private final NavigableSet<ListedId> chronic = new TreeSet<>(BY_END_OF_PAUSE);
 
 	private final Set<ListedId> waking = new HashSet<>();
 
-	/** Those of them that have failed. They may hang again, so they get half the room. */
+	/** Those of them that have failed. They may hang again, so they leave some room. */
 	private final Set<ListedId> retrying = new HashSet<>();
 
 	/** When the ids that are awake after a failure count as sound, in that order. */
@@ -64,24 +81,35 @@ final class AlwaysOn {
 		while (now >= nextSoundAt()) {
 			onSound(this.soundAt.keySet().iterator().next());
 		}
-		if (now >= nextRetryAt()) {
+		if (now >= nextPausedAt()) {
 			return this.paused.first();
+		}
+		if (now >= nextChronicAt()) {
+			return this.chronic.first();
 		}
 		return (this.waking.size() < this.maxWaking && !this.due.isEmpty()) ? this.due.iterator().next() : null;
 	}
 
 	/** Returns when {@link #next} has something to do without an input. */
 	long dueAt() {
-		return Math.min(nextSoundAt(), nextRetryAt());
+		return Math.min(nextSoundAt(), Math.min(nextPausedAt(), nextChronicAt()));
 	}
 
 	private long nextSoundAt() {
 		return this.soundAt.isEmpty() ? Long.MAX_VALUE : this.soundAt.values().iterator().next();
 	}
 
-	private long nextRetryAt() {
-		boolean room = this.waking.size() < this.maxWaking && 2 * this.retrying.size() < this.maxWaking;
-		return (room && !this.paused.isEmpty()) ? this.paused.first().wakeAt : Long.MAX_VALUE;
+	private long nextPausedAt() {
+		return nextRetryAt(this.paused, 4 * this.retrying.size() < 3 * this.maxWaking);
+	}
+
+	private long nextChronicAt() {
+		return nextRetryAt(this.chronic, 2 * this.retrying.size() < this.maxWaking);
+	}
+
+	private long nextRetryAt(NavigableSet<ListedId> ids, boolean hasShare) {
+		return (hasShare && this.waking.size() < this.maxWaking && !ids.isEmpty()) ? ids.first().wakeAt
+				: Long.MAX_VALUE;
 	}
 
 	void onWaking(ListedId listed) {
@@ -101,6 +129,7 @@ final class AlwaysOn {
 	void onAwake(ListedId listed, long now) {
 		dequeue(listed);
 		listed.state = ListedId.State.AWAKE;
+		listed.hasWorked = true;
 		if (listed.failures > 0 && listed.failedRun == null) {
 			this.soundAt.put(listed, now + SOUND_MS);
 		}
@@ -113,7 +142,8 @@ final class AlwaysOn {
 		dequeue(listed);
 		listed.state = ListedId.State.ASLEEP;
 		if (listed.shard.state == Shard.State.SERVING) {
-			((listed.wakeAt == Long.MIN_VALUE) ? this.due : this.paused).add(listed);
+			boolean recent = listed.hasWorked && listed.failures <= RECENT_FAILURES;
+			((listed.wakeAt == Long.MIN_VALUE) ? this.due : recent ? this.paused : this.chronic).add(listed);
 		}
 	}
 
@@ -127,7 +157,9 @@ final class AlwaysOn {
 	 */
 	void onFailed(ListedId listed, Chore work, Reply failure, long now) {
 		dequeue(listed);
-		listed.wakeAt = now + listed.pauses.next(LONGEST_PAUSE_MS);
+		// a schedule that repeats sets its own pace, as that of a job does
+		boolean paced = work instanceof ScheduledRun run && run.due != null;
+		listed.wakeAt = now + (paced ? FIRST_PAUSE_MS : nextPause(listed));
 		listed.failedRun = (work instanceof ScheduledRun) ? work : null;
 		listed.cause = EntityStatistics.causeOf(failure);
 		listed.failures++;
@@ -140,10 +172,26 @@ final class AlwaysOn {
 		}
 	}
 
-	void onSound(ListedId listed) {
+	private static long nextPause(ListedId listed) {
+		listed.pauseMs = (int) Math.min(LONGEST_PAUSE_MS, Math.max(FIRST_PAUSE_MS, 2L * listed.pauseMs));
+		return listed.pauseMs;
+	}
+
+	/** The own work of an id has succeeded. */
+	void onSucceeded(ListedId listed, Chore work, long now) {
+		if (work.equals(listed.failedRun)) {
+			onSound(listed);
+		}
+		else if (listed.failures > 0
+				&& now + SOUND_MS - WORKING_MS >= this.soundAt.getOrDefault(listed, Long.MAX_VALUE)) {
+			listed.pauseMs = 0;
+		}
+	}
+
+	private void onSound(ListedId listed) {
 		listed.failures = 0;
 		listed.failedRun = null;
-		listed.pauses.reset();
+		listed.pauseMs = 0;
 		this.soundAt.remove(listed);
 		this.failing.remove(listed);
 	}
@@ -157,6 +205,7 @@ final class AlwaysOn {
 	private void dequeue(ListedId listed) {
 		this.due.remove(listed);
 		this.paused.remove(listed);
+		this.chronic.remove(listed);
 		this.waking.remove(listed);
 		this.retrying.remove(listed);
 		this.soundAt.remove(listed);

@@ -1,6 +1,5 @@
 package io.clusterboot.internal.entities.protocol;
 
-import io.clusterboot.internal.ExponentialBackoff;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,8 +7,6 @@ import org.jspecify.annotations.Nullable;
  * wakes it: that activates an instance if there is none, and starts its schedules.
  */
 public final class ListedId implements Chore {
-
-	private static final long FIRST_PAUSE_MS = 100;
 
 	/** From this number of failures in a row, an id counts as failing. */
 	private static final int FAILING = 2;
@@ -20,7 +17,11 @@ public final class ListedId implements Chore {
 
 	final String id;
 
-	final ExponentialBackoff pauses = new ExponentialBackoff(FIRST_PAUSE_MS);
+	/** Its last pause that doubles; 0 for none. */
+	int pauseMs;
+
+	/** Whether it has had an instance at this host. */
+	boolean hasWorked;
 
 	State state = State.ASLEEP;
 

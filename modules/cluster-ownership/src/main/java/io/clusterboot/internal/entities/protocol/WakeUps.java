@@ -109,8 +109,8 @@ final class WakeUps {
 				if (failure != null && turn.call() instanceof Chore chore) {
 					alwaysOn.onFailed(listed, chore, failure, now);
 				}
-				else if (failure == null && turn.call().equals(listed.failedRun)) {
-					alwaysOn.onSound(listed);
+				else if (turn.call() instanceof Chore chore) {
+					alwaysOn.onSucceeded(listed, chore, now);
 				}
 			}
 			case PASSIVATE, DISCARD -> {

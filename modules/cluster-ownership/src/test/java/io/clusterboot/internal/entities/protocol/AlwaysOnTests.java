@@ -72,6 +72,37 @@ class AlwaysOnTests {
 	}
 
 	@Test
+	void anIdThatHasJustWorkedDoesNotWaitForThoseThatAlwaysFail() {
+		list(Stream.concat(Stream.of("a"), IntStream.range(0, 50).mapToObj((i) -> "dead-" + i)).toList());
+		runAll((turn) -> !turn.mailbox().id().equals("a"));
+		advance(100);
+		assertThat(Stream.generate(this::next).takeWhile(Objects::nonNull)).hasSize(ACTIVATIONS / 2);
+		runTask("a", REFUSED);
+		advance(100);
+		assertThat(runAll((turn) -> true)).containsExactly("ACTIVATE a", "DISCARD a");
+		advance(200);
+		assertThat(runAll((turn) -> false)).containsExactly("ACTIVATE a", "CALL a");
+	}
+
+	@Test
+	void pausesDoubleAfterFailedTasksUnlessTheInstanceHasWorkedForASecond() {
+		list(List.of("a"));
+		runAll((turn) -> false);
+		List<Long> pauses = new ArrayList<>();
+		for (long life : new long[] { 0, 999, 999, 1000, 1000, 0 }) {
+			advance(life);
+			runTask("a", null);
+			runTask("a", REFUSED);
+			long failedAt = this.now;
+			while (runAll((turn) -> false).isEmpty()) {
+				advance(25);
+			}
+			pauses.add(this.now - failedAt);
+		}
+		assertThat(pauses).containsExactly(100L, 200L, 400L, 100L, 100L, 200L);
+	}
+
+	@Test
 	void wakesOnlyAsManyAsCanBeActivated() {
 		list(IntStream.range(0, 500).mapToObj(String::valueOf).toList());
 		assertThat(Stream.generate(this::next).takeWhile(Objects::nonNull)).hasSize(ACTIVATIONS);
@@ -127,6 +158,14 @@ class AlwaysOnTests {
 	private void list(List<String> ids) {
 		this.mailboxes.onList(this.type, new IdList(ids), this.now);
 		this.placement.tick(this.now);
+	}
+
+	private void runTask(String id, Reply failure) {
+		this.mailboxes.onTask(this.type.shards.get(Shards.of(id)).mailboxes.get(id), this.type.instanceOf(id),
+				new Chore() {
+				}, this.now);
+		this.mailboxes.onEnded(next(), failure, this.now);
+		runAll((turn) -> false);
 	}
 
 	private Turn next() {

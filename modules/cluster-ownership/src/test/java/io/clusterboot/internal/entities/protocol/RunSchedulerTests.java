@@ -121,6 +121,36 @@ class RunSchedulerTests implements RunScheduler.Output {
 	}
 
 	@Test
+	void aScheduleKeepsItsPaceWhileItsRunsFail() {
+		host("Outbox", 1, new RunRule("send", POLL, null));
+		for (int i = 0; i < 20; i++) {
+			endAll(REFUSED);
+			assertThat(nextRunIn()).isEqualTo(200);
+		}
+	}
+
+	@Test
+	void aSingleRunThatAlwaysFailsIsRepeatedEverMoreRarely() {
+		host("Cache", 1, new RunRule("warm", new OncePolicy(Duration.ZERO), null));
+		for (long pause = 100; pause < 30_000; pause *= 2) {
+			endAll(REFUSED);
+			assertThat(nextRunIn()).isEqualTo(pause);
+		}
+	}
+
+	@Test
+	void runsOfFailingIdsThatHangLeaveRoomForOthers() {
+		HostedType type = host("Device", 20, new RunRule("poll", POLL, null));
+		while (type.statistics().listed().failing() < 20) {
+			endAll(REFUSED);
+			advance(200);
+		}
+		assertThat(this.running).hasSize(4);
+		this.mailboxes.onList(type, new IdList(IntStream.range(0, 21).mapToObj(String::valueOf).toList()), this.now);
+		assertThat(advance(0)).containsExactly("Device 20 poll");
+	}
+
+	@Test
 	void runsWithOneLimitTakeTurnsAcrossTypesAndSchedules() {
 		host("Tenant", 100, new RunRule("bill", DAILY, TWO));
 		assertThat(advance(60_000)).hasSize(2);
