@@ -42,7 +42,10 @@ final class AnnouncementWire {
 	}
 
 	private static EntityAnnouncement.Listed toWire(ShardAnnouncement.Listed listed) {
-		EntityAnnouncement.Listed.Builder wire = EntityAnnouncement.Listed.newBuilder();
+		EntityAnnouncement.Listed.Builder wire = EntityAnnouncement.Listed.newBuilder()
+			.setMostlyFailing(listed.mostlyFailing())
+			.setFailed(bits(listed.failed()))
+			.setLent(bits(listed.lent()));
 		if (listed.behindSince() != null) {
 			wire.setBehindSince(listed.behindSince().toEpochMilli());
 		}
@@ -51,7 +54,8 @@ final class AnnouncementWire {
 	}
 
 	private static ShardAnnouncement.Listed fromWire(EntityAnnouncement.Listed wire) {
-		return new ShardAnnouncement.Listed(wire.hasBehindSince() ? Instant.ofEpochMilli(wire.getBehindSince()) : null,
+		return new ShardAnnouncement.Listed(wire.getMostlyFailing(), shards(wire.getFailed()), shards(wire.getLent()),
+				wire.hasBehindSince() ? Instant.ofEpochMilli(wire.getBehindSince()) : null,
 				wire.getHandedList()
 					.stream()
 					.filter((times) -> times.getShard() >= 0 && times.getShard() < Shards.COUNT)

@@ -28,6 +28,7 @@ import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.feature.Alarm;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.Problem;
+import io.clusterboot.internal.jobs.schedule.FailoverPause;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.ownership.ShardClaim;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -283,6 +284,15 @@ final class TypeHost implements Placement.Output, RangeGate.Output, RunScheduler
 	public Future<?> setAlarm(ScheduledRun run, Duration delay) {
 		return this.workers.timer.schedule(() -> this.workers.run((now) -> this.workers.mailboxes.onAlarm(run)),
 				TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
+	}
+
+	@Override
+	public void onFailingShardMoved(NodeId to) {
+		this.workers.later.execute(() -> this.notices.log(Level.WARN, "entities.failing-ids-moved", this.type.name(),
+				"Failing ids move to another member: ids of type " + this.type.name() + " have failed at least "
+						+ FailoverPause.FAILURES + " times in a row on this member, and move to " + to.address()
+						+ ". If they work there, check this member. It gets its share again after a restart, or after a pause of at least 5 min",
+				null));
 	}
 
 	@Override

@@ -4,9 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
-import io.clusterboot.internal.ExponentialBackoff;
+import io.clusterboot.internal.jobs.schedule.FailoverPause;
 
 /**
  * Decides when this member passes on a singleton because one of its jobs keeps failing.
@@ -15,17 +14,11 @@ import io.clusterboot.internal.ExponentialBackoff;
  */
 final class FailureStreaks {
 
-	static final int LIMIT = 3;
-
-	private static final long FIRST_PAUSE_MS = TimeUnit.MINUTES.toMillis(5);
-
-	private static final long LONGEST_PAUSE_MS = TimeUnit.HOURS.toMillis(6);
+	static final int LIMIT = FailoverPause.FAILURES;
 
 	private final Map<String, Integer> failures = new HashMap<>();
 
-	private final ExponentialBackoff pauses = new ExponentialBackoff(FIRST_PAUSE_MS);
-
-	private long staysUntil = Long.MIN_VALUE;
+	private final FailoverPause pause = new FailoverPause();
 
 	void onEnded(String job, boolean failed) {
 		this.failures.compute(job, (name, count) -> failed ? Objects.requireNonNullElse(count, 0) + 1 : null);
@@ -33,7 +26,7 @@ final class FailureStreaks {
 
 	/** Returns the job for which the singleton is to move now, if there is one. */
 	Optional<String> due(long now) {
-		return (now < this.staysUntil) ? Optional.empty()
+		return this.pause.lasts(now) ? Optional.empty()
 				: this.failures.entrySet()
 					.stream()
 					.filter((job) -> job.getValue() >= LIMIT)
@@ -43,14 +36,7 @@ final class FailureStreaks {
 
 	/** Starts a pause, and returns false if one has started already. */
 	boolean onMoved(long now) {
-		if (now < this.staysUntil) {
-			return false;
-		}
-		if (now - LONGEST_PAUSE_MS > this.staysUntil) {
-			this.pauses.reset();
-		}
-		this.staysUntil = now + this.pauses.next(LONGEST_PAUSE_MS);
-		return true;
+		return this.pause.start(now);
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -297,6 +298,7 @@ final class EntityProcess implements Placement.Output, RangeGate.Output, RunSche
 		require(this.locks.holds(turn.token()), "a turn starts without a lease", id);
 		require(turn.instance().equals(turn.token()), "an instance outlives its token", id);
 		require(turn.token() == this.simulation.tokens.merge(id, turn.token(), Math::max), "a token falls", id);
+		this.simulation.holders.computeIfAbsent(id, (first) -> new LinkedHashMap<>()).put(turn.token(), this.node);
 		require((this.instances.put(id, turn.token()) == null) == (turn.kind() == Turn.Kind.ACTIVATE),
 				"an activation is missing or repeated", id);
 		require(this.instances.size() <= this.limits.instances(), "too many instances", id);
@@ -461,6 +463,11 @@ final class EntityProcess implements Placement.Output, RangeGate.Output, RunSche
 			}
 		});
 		return alarm;
+	}
+
+	@Override
+	public void onFailingShardMoved(NodeId to) {
+		this.simulation.passedOn++;
 	}
 
 	@Override

@@ -58,6 +58,12 @@ final class EntitySimulation implements SimulationListener {
 
 	int announcements;
 
+	/** How many shards have moved because they kept failing. */
+	int passedOn;
+
+	/** The nodes that have had each id, by their tokens. */
+	final Map<String, Map<Long, SimulatedNode>> holders = new HashMap<>();
+
 	long passivationMs;
 
 	/**

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -209,6 +210,15 @@ final class AlwaysOn {
 		this.waking.remove(listed);
 		this.retrying.remove(listed);
 		this.soundAt.remove(listed);
+	}
+
+	/**
+	 * Returns the shards with ids that have failed this often in a row, and their number.
+	 */
+	Map<Shard, Long> countFailing(int failures) {
+		return this.failing.stream()
+			.filter((listed) -> listed.failures >= failures)
+			.collect(Collectors.groupingBy((listed) -> listed.shard, Collectors.counting()));
 	}
 
 	EntityStatistics.Listed statistics(int ids) {

@@ -1,6 +1,8 @@
 package io.clusterboot.internal.entities.protocol;
 
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.clusterboot.internal.sharing.Finding;
@@ -83,6 +85,16 @@ public final class HostedType {
 	 */
 	public @Nullable IdList list() {
 		return (this.alwaysOn != null) ? this.alwaysOn.list : null;
+	}
+
+	BitSet shardsWith(Predicate<Shard> condition) {
+		BitSet numbers = new BitSet(Shards.COUNT);
+		for (Shard shard : this.shards) {
+			if (condition.test(shard)) {
+				numbers.set(shard.number);
+			}
+		}
+		return numbers;
 	}
 
 	/** Returns the answer to all calls for an id; null if this host takes them. */

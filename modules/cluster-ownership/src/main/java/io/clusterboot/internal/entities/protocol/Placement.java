@@ -1,10 +1,8 @@
 package io.clusterboot.internal.entities.protocol;
 
-import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.protocol.Candidacy.Service;
@@ -98,6 +96,8 @@ public final class Placement {
 
 	private final PreferredHosts preferred;
 
+	private final FailingShards failing;
+
 	/** Null for a type without a cron schedule. */
 	private final @Nullable CronHandOver cron;
 
@@ -140,7 +140,8 @@ public final class Placement {
 		this.output = output;
 		this.peers = new PeerHosts(hosts, timing, output::send);
 		this.candidacy = new Candidacy(type, this.peers, timing, gate, output::claim);
-		this.preferred = new PreferredHosts(type, this.peers, this.candidacy);
+		this.failing = new FailingShards(type, this.peers);
+		this.preferred = new PreferredHosts(type, this.peers, this.candidacy, this.failing);
 		// the other half of a message is more than the rest of an announcement needs
 		this.cron = (type.scheduler == null || type.scheduler.cronRules().isEmpty()) ? null : new CronHandOver(type,
 				this.peers, timing, (gate != null) ? gate.size : 0, output.maxPayloadBytes() / 2);
@@ -288,10 +289,9 @@ public final class Placement {
 			this.changed = false;
 			this.refusing = refusing;
 			this.accepted = accepted;
-			BitSet held = shards(Shard::isOwned);
-			this.peers.update(this.involved, (peer) -> new ShardAnnouncement.Content(refusing, held,
-					shards((shard) -> peer.equals(shard.successor)), accepted, listedFor(peer)));
+			announce(accepted, refusing);
 		}
+
 		long due = Math.min(this.peers.flush(now), this.candidacy.awaitsLease() ? now + TICK_MS : Long.MAX_VALUE);
 		due = Math.min(due, Math.min(ahead(this.drainBy, now), ahead(this.candidacy.stableSince() + RECOVERY_MS, now)));
 		due = Math.min(due, Math.min(Math.min(gateDue, watchAt), ahead(this.adoptAt, now)));
@@ -301,20 +301,26 @@ public final class Placement {
 		return this.preferred.updatePlan() ? now : due;
 	}
 
+	/** Notes the failures and the late runs, which change without an input. */
 	private void review(long now) {
+		this.failing.review(this.candidacy.candidates(), now);
 		if (this.cron != null) {
-			Instant before = this.cron.behindSince();
 			this.cron.review(now);
-			this.changed |= !Objects.equals(before, this.cron.behindSince());
 		}
+		this.changed = true;
 	}
 
-	private ShardAnnouncement.@Nullable Listed listedFor(NodeId peer) {
-		if (this.type.alwaysOn == null) {
-			return null;
-		}
-		return (this.cron == null) ? new ShardAnnouncement.Listed(null, List.of()) : new ShardAnnouncement.Listed(
-				this.cron.behindSince(), this.cron.timesFor(peer, this.candidacy.candidates()));
+	private void announce(BitSet accepted, boolean refusing) {
+		BitSet held = this.type.shardsWith(Shard::isOwned);
+		BitSet failed = this.failing.failed();
+		BitSet lent = this.failing.lent();
+		CronHandOver cron = this.cron;
+		this.peers.update(this.involved, (peer) -> new ShardAnnouncement.Content(refusing, held,
+				this.type.shardsWith((shard) -> peer.equals(shard.successor)), accepted,
+				(this.type.alwaysOn == null) ? null
+						: new ShardAnnouncement.Listed(this.failing.isMostlyFailing(), failed, lent,
+								(cron != null) ? cron.behindSince() : null,
+								(cron != null) ? cron.timesFor(peer, this.candidacy.candidates()) : List.of())));
 	}
 
 	private static long ahead(long time, long now) {
@@ -406,7 +412,7 @@ public final class Placement {
 			release(shard, now, now);
 		}
 		else if (shard.probe == null && this.peers.isOffered(shard.number) && isReadyFor(shard, now)) {
-			this.acceptAt = now + FIRST_CALL_MS / (1 + shards(Shard::isOwned).cardinality());
+			this.acceptAt = now + FIRST_CALL_MS / (1 + this.type.shardsWith(Shard::isOwned).cardinality());
 			shard.probe = this.output.claim(this.type.name + "/" + shard.number + "/" + this.peers.hosts().self());
 		}
 	}
@@ -568,6 +574,9 @@ public final class Placement {
 		if (this.cron != null && shard.state != Shard.State.CLAIMING) {
 			this.cron.onReleased(shard);
 		}
+		if (this.failing.onReleased(shard, now)) {
+			this.output.onFailingShardMoved(Objects.requireNonNull(shard.successor));
+		}
 		shard.lock().release();
 		shard.lock = null;
 		releaseProbe(shard);
@@ -598,16 +607,6 @@ public final class Placement {
 		this.mailboxes.onShardChanged(shard, now);
 	}
 
-	private BitSet shards(Predicate<Shard> condition) {
-		BitSet shards = new BitSet(Shards.COUNT);
-		for (Shard shard : this.type.shards) {
-			if (condition.test(shard)) {
-				shards.set(shard.number);
-			}
-		}
-		return shards;
-	}
-
 	/** The environment of a placement. */
 	public interface Output {
 
@@ -621,6 +620,9 @@ public final class Placement {
 
 		/** A shard stays for now, because an entity has not ended its turn in time. */
 		void onMovePostponed(Mailbox busy);
+
+		/** A shard moves, because its ids keep failing at this host. */
+		void onFailingShardMoved(NodeId to);
 
 	}
 

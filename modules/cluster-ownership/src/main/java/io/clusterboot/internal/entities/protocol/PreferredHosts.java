@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says which candidate should have each shard of a type: the one that {@link Spread}
- * names if the shard has listed ids, and otherwise that of the rendezvous hash.
+ * names if the shard has listed ids, and otherwise that of the rendezvous hash. A shard
+ * that keeps failing goes where {@link FailingShards} sends it.
  */
 final class PreferredHosts {
 
@@ -18,6 +19,8 @@ final class PreferredHosts {
 	private final PeerHosts peers;
 
 	private final Candidacy candidacy;
+
+	private final FailingShards failing;
 
 	/** The hosts of the hash, as far as they were needed. */
 	private final @Nullable NodeId[] hashed = new NodeId[Shards.COUNT];
@@ -30,7 +33,8 @@ final class PreferredHosts {
 	/** What that plan follows from. */
 	private List<Object> planned = List.of();
 
-	PreferredHosts(HostedType type, PeerHosts peers, Candidacy candidacy) {
+	PreferredHosts(HostedType type, PeerHosts peers, Candidacy candidacy, FailingShards failing) {
+		this.failing = failing;
 		this.type = type;
 		this.peers = peers;
 		this.candidacy = candidacy;
@@ -40,8 +44,8 @@ final class PreferredHosts {
 	@Nullable NodeId of(Shard shard) {
 		List<NodeId> candidates = this.candidacy.candidates();
 		if (shard.isListed()) {
-			return (shard.successor != null && candidates.contains(shard.successor)) ? shard.successor
-					: this.plan[shard.number];
+			NodeId chosen = (shard.successor != null) ? shard.successor : this.failing.targetOf(shard);
+			return (chosen != null && candidates.contains(chosen)) ? chosen : this.plan[shard.number];
 		}
 		if (this.type.alwaysOn != null && shard.isOwned() && candidates.contains(this.peers.hosts().self())) {
 			// a host with an older list would start the ids that have just left it
@@ -75,12 +79,13 @@ final class PreferredHosts {
 					: this.peers.holder(shard.number);
 		}
 		List<NodeId> candidates = this.candidacy.candidates();
-		List<Object> facts = List.of(ids, candidates, Arrays.asList(holders));
+		@Nullable NodeId[] lenders = this.failing.lenders(candidates);
+		List<Object> facts = List.of(ids, candidates, Arrays.asList(holders), Arrays.asList(lenders));
 		if (facts.equals(this.planned)) {
 			return false;
 		}
 		this.planned = facts;
-		this.plan = Spread.plan(this.type.name, ids, holders, candidates);
+		this.plan = Spread.plan(this.type.name, ids, holders, lenders, candidates);
 		return true;
 	}
 

@@ -1,8 +1,10 @@
 package io.clusterboot.internal.entities.protocol;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.clusterboot.NodeId;
@@ -24,7 +26,7 @@ final class Spread {
 
 	private final List<NodeId> hosts;
 
-	/** The shards with ids, the largest first. */
+	/** The shards with ids that may move, the largest first. */
 	private final List<Integer> shards;
 
 	/** For each shard, the index of its host; -1 for none. */
@@ -42,16 +44,25 @@ final class Spread {
 			.filter((shard) -> weight(shard) > 0 && !hosts.isEmpty())
 			.boxed()
 			.sorted(Comparator.comparing((shard) -> -weight(shard)))
-			.toList();
+			.collect(Collectors.toCollection(ArrayList::new));
 		Arrays.fill(this.places, -1);
 	}
 
 	/**
 	 * Returns the host for each shard; null for one without ids, or without any host.
 	 * @param holders the holder of each shard, which need not be among the hosts
+	 * @param lenders for each shard that has failed, the host for which it still counts
 	 */
-	static @Nullable NodeId[] plan(String type, IdList ids, @Nullable NodeId[] holders, List<NodeId> hosts) {
+	static @Nullable NodeId[] plan(String type, IdList ids, @Nullable NodeId[] holders, @Nullable NodeId[] lenders,
+			List<NodeId> hosts) {
 		Spread spread = new Spread(type, ids, hosts);
+		@Nullable NodeId[] plan = new NodeId[Shards.COUNT];
+		for (int shard : List.copyOf(spread.shards)) {
+			NodeId lender = lenders[shard];
+			if (lender != null && hosts.size() > 1) {
+				plan[shard] = spread.placeLent(shard, lender, holders[shard]);
+			}
+		}
 		for (int shard : spread.shards) {
 			if (holders[shard] != null && hosts.contains(holders[shard])) {
 				spread.put(shard, hosts.indexOf(holders[shard]));
@@ -63,9 +74,16 @@ final class Spread {
 			}
 		}
 		spread.balance();
-		@Nullable NodeId[] plan = new NodeId[Shards.COUNT];
 		spread.shards.forEach((shard) -> plan[shard] = hosts.get(spread.places[shard]));
 		return plan;
+	}
+
+	/** A shard that was lent stays with its holder, and otherwise avoids its lender. */
+	private @Nullable NodeId placeLent(int shard, NodeId lender, @Nullable NodeId holder) {
+		this.shards.remove(Integer.valueOf(shard));
+		this.loads[this.hosts.indexOf(lender)] += weight(shard);
+		return (holder != null && this.hosts.contains(holder)) ? holder : Shards.preferredHost(this.type, shard,
+				this.hosts.stream().filter((host) -> !host.equals(lender)).toList());
 	}
 
 	/** Each move lowers the sum of the squares of the loads, so it ends. */

@@ -9,7 +9,7 @@
  * <p>
  * Listed ids need no caller. {@code AlwaysOn} wakes them, {@code RunScheduler} queues
  * their scheduled runs, and {@code CronHandOver} passes the times of those to the next
- * holder.
+ * holder. {@code FailingShards} moves those that keep failing.
  */
 @NullMarked
 package io.clusterboot.internal.entities.protocol;

@@ -481,6 +481,11 @@ class MailboxesTests {
 		}
 
 		@Override
+		public void onFailingShardMoved(NodeId to) {
+			throw new AssertionError("No id keeps failing next to another host");
+		}
+
+		@Override
 		public void onMovePostponed(Mailbox busy) {
 			throw new AssertionError("There is no other host");
 		}

@@ -29,6 +29,11 @@ final class SoleHost implements Placement.Output {
 	}
 
 	@Override
+	public void onFailingShardMoved(NodeId to) {
+		throw new AssertionError("No id keeps failing next to another host");
+	}
+
+	@Override
 	public void onMovePostponed(Mailbox busy) {
 		throw new AssertionError("There is no other host");
 	}
