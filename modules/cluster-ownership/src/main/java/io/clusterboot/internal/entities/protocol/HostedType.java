@@ -43,6 +43,9 @@ public final class HostedType {
 	/** For instances that end while no call waits for them. */
 	final Lane endings;
 
+	/** Null unless it lists few ids. */
+	PreferredHosts.@Nullable Loads loads;
+
 	/** Whether any call has arrived at this host. */
 	boolean called;
 

@@ -141,7 +141,7 @@ public final class Placement {
 		this.peers = new PeerHosts(hosts, timing, output::send);
 		this.candidacy = new Candidacy(type, this.peers, timing, gate, output::claim);
 		this.failing = new FailingShards(type, this.peers);
-		this.preferred = new PreferredHosts(type, this.peers, this.candidacy, this.failing);
+		this.preferred = new PreferredHosts(type, mailboxes.types(), this.peers, this.candidacy, this.failing);
 		// the other half of a message is more than the rest of an announcement needs
 		this.cron = (type.scheduler == null || type.scheduler.cronRules().isEmpty()) ? null : new CronHandOver(type,
 				this.peers, timing, (gate != null) ? gate.size : 0, output.maxPayloadBytes() / 2);

@@ -1,8 +1,11 @@
 package io.clusterboot.internal.entities.protocol;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 import io.clusterboot.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class PreferredHosts {
 
 	private final HostedType type;
+
+	/** All types of this host. */
+	private final List<HostedType> types;
 
 	private final PeerHosts peers;
 
@@ -33,9 +39,11 @@ final class PreferredHosts {
 	/** What that plan follows from. */
 	private List<Object> planned = List.of();
 
-	PreferredHosts(HostedType type, PeerHosts peers, Candidacy candidacy, FailingShards failing) {
+	PreferredHosts(HostedType type, List<HostedType> types, PeerHosts peers, Candidacy candidacy,
+			FailingShards failing) {
 		this.failing = failing;
 		this.type = type;
+		this.types = types;
 		this.peers = peers;
 		this.candidacy = candidacy;
 	}
@@ -80,13 +88,49 @@ final class PreferredHosts {
 		}
 		List<NodeId> candidates = this.candidacy.candidates();
 		@Nullable NodeId[] lenders = this.failing.lenders(candidates);
-		List<Object> facts = List.of(ids, candidates, Arrays.asList(holders), Arrays.asList(lenders));
+		boolean few = Spread.tolerance(ids, candidates) == 0;
+		int[] others = few ? loadsOfOtherTypes(candidates) : new int[candidates.size()];
+		List<Object> facts = List.of(ids, candidates, Arrays.asList(holders), Arrays.asList(lenders),
+				IntStream.of(others).boxed().toList());
 		if (facts.equals(this.planned)) {
 			return false;
 		}
 		this.planned = facts;
-		this.plan = Spread.plan(this.type.name, ids, holders, lenders, candidates);
+		this.plan = Spread.plan(this.type.name, ids, holders, lenders, candidates, others);
+		this.type.loads = few ? new Loads(candidates, count(ids, holders, lenders), count(ids, this.plan, lenders))
+				: null;
 		return true;
+	}
+
+	/**
+	 * The types plan in the order of their names, so each sees the moves of those before
+	 * it. Only types with the same hosts count, as each of these has the same view.
+	 */
+	private int[] loadsOfOtherTypes(List<NodeId> candidates) {
+		int[] sums = new int[candidates.size()];
+		for (HostedType other : this.types) {
+			Loads loads = other.loads;
+			if (!other.equals(this.type) && loads != null && loads.hosts().equals(candidates)) {
+				Map<NodeId, Integer> ids = (other.name.compareTo(this.type.name) < 0) ? loads.planned() : loads.held();
+				Arrays.setAll(sums, (host) -> sums[host] + ids.getOrDefault(candidates.get(host), 0));
+			}
+		}
+		return sums;
+	}
+
+	private static Map<NodeId, Integer> count(IdList ids, @Nullable NodeId[] hosts, @Nullable NodeId[] lenders) {
+		Map<NodeId, Integer> loads = new HashMap<>();
+		for (int shard = 0; shard < Shards.COUNT; shard++) {
+			NodeId host = (lenders[shard] != null) ? lenders[shard] : hosts[shard];
+			if (host != null) {
+				loads.merge(host, ids.of(shard).size(), Integer::sum);
+			}
+		}
+		return loads;
+	}
+
+	/** How many ids of a type each of its candidates has, and should have. */
+	record Loads(List<NodeId> hosts, Map<NodeId, Integer> held, Map<NodeId, Integer> planned) {
 	}
 
 }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Spreads the shards with listed ids over the hosts. A hash is too uneven for few ids. A
  * shard stays with its holder unless a move makes the hosts more even, so a changed list
- * moves few others. Hosts that know the same find the same result.
+ * moves few others. Types with few ids also even out each other. Hosts that know the same
+ * find the same result.
  */
 final class Spread {
 
@@ -52,9 +53,10 @@ final class Spread {
 	 * Returns the host for each shard; null for one without ids, or without any host.
 	 * @param holders the holder of each shard, which need not be among the hosts
 	 * @param lenders for each shard that has failed, the host for which it still counts
+	 * @param others for each host, its ids of other types that have few
 	 */
 	static @Nullable NodeId[] plan(String type, IdList ids, @Nullable NodeId[] holders, @Nullable NodeId[] lenders,
-			List<NodeId> hosts) {
+			List<NodeId> hosts, int[] others) {
 		Spread spread = new Spread(type, ids, hosts);
 		@Nullable NodeId[] plan = new NodeId[Shards.COUNT];
 		for (int shard : List.copyOf(spread.shards)) {
@@ -74,6 +76,7 @@ final class Spread {
 			}
 		}
 		spread.balance();
+		spread.yieldToOthers(holders, others);
 		spread.shards.forEach((shard) -> plan[shard] = hosts.get(spread.places[shard]));
 		return plan;
 	}
@@ -88,7 +91,7 @@ final class Spread {
 
 	/** Each move lowers the sum of the squares of the loads, so it ends. */
 	private void balance() {
-		int tolerance = this.ids.size() / Math.max(1, this.hosts.size()) / TOLERANCE;
+		int tolerance = tolerance(this.ids, this.hosts);
 		while (true) {
 			int least = leastLoad();
 			int next = -1;
@@ -106,6 +109,33 @@ final class Spread {
 			}
 			this.loads[this.places[next]] -= weight(next);
 			put(next, emptiestFor(next));
+		}
+	}
+
+	/**
+	 * Returns by how many ids hosts may differ. A type for which that is 0 has
+	 * <i>few</i>.
+	 */
+	static int tolerance(IdList ids, List<NodeId> hosts) {
+		return ids.size() / Math.max(1, hosts.size()) / TOLERANCE;
+	}
+
+	/**
+	 * Makes the moves that leave this type as even as it is, and relieve a host with more
+	 * ids of other types. A free shard stays, as all hosts must agree at once on its
+	 * claim.
+	 */
+	private void yieldToOthers(@Nullable NodeId[] holders, int[] others) {
+		for (int shard : this.shards) {
+			int from = this.places[shard];
+			int to = from;
+			for (int host = 0; holders[shard] != null && host < others.length; host++) {
+				if (this.loads[from] - this.loads[host] == weight(shard) && others[host] < others[to]) {
+					to = host;
+				}
+			}
+			this.loads[from] -= weight(shard);
+			put(shard, to);
 		}
 	}
 

@@ -3,7 +3,7 @@ package io.clusterboot.internal.entities.protocol;
 import io.clusterboot.NodeId;
 
 /** The environment of a host without peers, whose claims are granted at once. */
-final class SoleHost implements Placement.Output {
+class SoleHost implements Placement.Output {
 
 	private Lock lock = new Lock(1);
 

@@ -68,7 +68,7 @@ class SpreadTests {
 		IdList ids = new IdList(List.of("0"));
 		assertThat(IntStream.range(0, 16)
 			.mapToObj((type) -> Spread.plan("Type" + type, ids, new NodeId[Shards.COUNT], new NodeId[Shards.COUNT],
-					hosts)[Shards.of("0")]))
+					hosts, new int[3])[Shards.of("0")]))
 			.containsAll(hosts);
 	}
 
@@ -78,7 +78,7 @@ class SpreadTests {
 	}
 
 	private static NodeId[] plan(IdList ids, NodeId[] holders, List<NodeId> hosts) {
-		return Spread.plan("Worker", ids, holders, new NodeId[Shards.COUNT], hosts);
+		return Spread.plan("Worker", ids, holders, new NodeId[Shards.COUNT], hosts, new int[hosts.size()]);
 	}
 
 	private static List<Integer> loads(IdList ids, NodeId[] plan, List<NodeId> hosts) {
