@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
+import io.clusterboot.internal.logging.CredentialMask;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -49,8 +50,7 @@ sealed interface EntityHostDescriptor {
 		static List<FailingId> of(EntityStatistics.Listed listed, UnaryOperator<String> mask) {
 			return listed.examples()
 				.stream()
-				.map((one) -> new FailingId(io.clusterboot.internal.logging.CredentialMask.inText(one.id()),
-						one.failures(), mask.apply(one.cause())))
+				.map((one) -> new FailingId(CredentialMask.inText(one.id()), one.failures(), mask.apply(one.cause())))
 				.toList();
 		}
 
@@ -61,8 +61,9 @@ sealed interface EntityHostDescriptor {
 
 		static Runs of(EntityStatistics.Runs runs, UnaryOperator<String> mask) {
 			EntityStatistics.FailedRun last = runs.lastFailure();
-			return new Runs(runs.failed(), runs.skipped().count(), runs.lost().count(), (last != null)
-					? new FailedRun(mask.apply(last.id()), last.method(), last.due(), mask.apply(last.cause())) : null);
+			return new Runs(runs.failed(), runs.skipped().count(), runs.lost().count(),
+					(last != null) ? new FailedRun(CredentialMask.inText(last.id()), last.method(), last.due(),
+							mask.apply(last.cause())) : null);
 		}
 
 	}

@@ -13,7 +13,8 @@ import io.clusterboot.internal.logging.Notices;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the policy of one schedule of a {@code Job} to its record. The job guards it.
+ * Applies the policy of one schedule of a {@code Job} to its record. The job guards it,
+ * and leaves it to a run in progress.
  */
 public final class Timetable {
 
