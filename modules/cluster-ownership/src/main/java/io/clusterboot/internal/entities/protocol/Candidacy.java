@@ -93,6 +93,14 @@ final class Candidacy {
 				&& !this.peers.hosts().standby();
 	}
 
+	boolean hasBegunToRetire() {
+		return this.service.compareTo(Service.RETIRING) >= 0;
+	}
+
+	boolean hasGate() {
+		return this.gate != null;
+	}
+
 	boolean isBarred() {
 		return this.barred;
 	}

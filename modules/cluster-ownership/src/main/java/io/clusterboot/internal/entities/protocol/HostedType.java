@@ -46,6 +46,12 @@ public final class HostedType {
 	/** Null unless it lists few ids. */
 	PreferredHosts.@Nullable Loads loads;
 
+	/** Whether the other hosts may need a new announcement. */
+	boolean changed;
+
+	/** The shards that are offered to a successor. */
+	int moves;
+
 	/** Whether any call has arrived at this host. */
 	boolean called;
 

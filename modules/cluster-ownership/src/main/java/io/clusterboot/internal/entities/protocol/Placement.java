@@ -16,10 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Decides which shards of one type this host claims, serves and hands over. Inputs only
  * record facts, and {@link #tick} derives each step from them.
  * <p>
- * A host claims a shard when a call for it arrives and it knows no holder. To move a
- * shard, the holder offers it and keeps serving. The successor claims it, and accepts
- * once the leader has granted it a private lock. Only then does the holder finish its
- * calls, passivate and release. So calls do not wait while a new leader withholds keys.
+ * A host claims a shard when a call for it arrives and it knows no holder, or when the
+ * holder offers it. {@link HandOver} is the part of that holder.
  * <p>
  * A shard with listed ids needs no call. The host that {@link Spread} names claims it,
  * and any other one if it stays without a holder, as the lists of hosts may differ.
@@ -30,26 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Placement {
 
-	/** How long the hosts must be unchanged before shards move without need. */
-	private static final long STABLE_MS = 10_000;
-
-	/** How long a rebalance waits for running calls. */
-	private static final long FINISH_MS = 1000;
-
 	/** How long a shard with listed ids is left to the host that should claim it. */
 	private static final PeerWait ORPHAN = PeerWait.DIAL;
-
-	/** How long a rebalance waits for passivations: well below the timeout of a call. */
-	private static final long PASSIVATE_MS = 5000;
-
-	/** How long a hand-over that is stuck admits further calls. */
-	private static final long UNBLOCK_MS = 50;
-
-	/** Longer than a new leader withholds keys. */
-	private static final long OFFER_MS = 2 * LeaseTimes.VALIDITY_MS + LeaseTimes.PLAIN.gracePeriod();
-
-	/** The pause after a move that has failed. */
-	private static final long MOVE_RETRY_MS = 10_000;
 
 	/** The pause after a claim that was refused. */
 	private static final long CLAIM_RETRY_MS = 1000;
@@ -63,16 +43,11 @@ public final class Placement {
 	/** All hosts have a lease again within this time after the first one. */
 	private static final long RECOVERY_MS = 1000;
 
-	/** Spreads the activations of a rebalance, whose target has often just started. */
-	private static final long OFFER_PAUSE_MS = 50;
-
 	/**
 	 * How long a new host waits for its first call before it accepts a second shard. With
 	 * more shards, that call comes sooner in proportion.
 	 */
 	private static final long FIRST_CALL_MS = 1000;
-
-	private static final int MAX_MOVES = 8;
 
 	/**
 	 * How often a shard is examined while its calls wait for something without an input.
@@ -98,6 +73,8 @@ public final class Placement {
 
 	private final FailingShards failing;
 
+	private final HandOver handOver;
+
 	/** Null for a type without a cron schedule. */
 	private final @Nullable CronHandOver cron;
 
@@ -106,20 +83,11 @@ public final class Placement {
 
 	private final @Nullable RangeGate gate;
 
-	private long offerAt = Long.MIN_VALUE;
-
 	private long acceptAt = Long.MIN_VALUE;
-
-	/** From when a draining host no longer waits for successors. */
-	private long drainBy = Long.MAX_VALUE;
-
-	private int moves;
 
 	private BitSet accepted = new BitSet();
 
 	private boolean refusing;
-
-	private boolean changed;
 
 	/** When the listed ids are next reviewed. */
 	private long reviewAt = Long.MIN_VALUE;
@@ -145,13 +113,15 @@ public final class Placement {
 		// the other half of a message is more than the rest of an announcement needs
 		this.cron = (type.scheduler == null || type.scheduler.cronRules().isEmpty()) ? null : new CronHandOver(type,
 				this.peers, timing, (gate != null) ? gate.size : 0, output.maxPayloadBytes() / 2);
+		this.handOver = new HandOver(type, mailboxes, this.peers, this.candidacy, this.preferred, this.cron, timing,
+				output::onMovePostponed);
 		this.candidacy.update(now);
 	}
 
 	public void onHosts(Hosts hosts, long now) {
 		if (!hosts.equals(this.peers.hosts())) {
 			this.peers.onHosts(hosts);
-			this.changed = true;
+			this.type.changed = true;
 			this.candidacy.update(now);
 			if (hosts.leaving()) {
 				// the leader soon ignores this node, so there is no time for offers
@@ -161,7 +131,7 @@ public final class Placement {
 	}
 
 	public void onAnnouncement(NodeId from, ShardAnnouncement announcement, long now) {
-		this.changed |= this.peers.onAnnouncement(from, announcement);
+		this.type.changed |= this.peers.onAnnouncement(from, announcement);
 		if (this.cron != null) {
 			this.cron.onHanded(announcement.content().handed(), now);
 		}
@@ -194,7 +164,7 @@ public final class Placement {
 
 	private void giveUpShards(Service step, long successorWaitMs, long now) {
 		if (this.candidacy.advanceTo(step, now)) {
-			this.drainBy = Math.min(this.drainBy, now + successorWaitMs);
+			this.handOver.awaitSuccessorsUntil(now + successorWaitMs);
 		}
 	}
 
@@ -219,12 +189,8 @@ public final class Placement {
 
 	/** Whether all instances that this host had when it began to retire have ended. */
 	public boolean isRetired() {
-		return hasBegunToRetire() && this.type.shards.stream()
+		return this.candidacy.hasBegunToRetire() && this.type.shards.stream()
 			.allMatch((shard) -> shard.duty == Shard.Duty.CALLS || (!shard.isOwned() && shard.instances == 0));
-	}
-
-	private boolean hasBegunToRetire() {
-		return this.candidacy.service().compareTo(Service.RETIRING) >= 0;
 	}
 
 	/** Whether this host has drained, and has neither locks nor instances. */
@@ -275,25 +241,26 @@ public final class Placement {
 			updateRedirect(shard, now);
 			accepted.set(shard.number, shard.probe != null && shard.probe.token() != 0);
 		}
-		offerShards(now);
+		this.handOver.offerShards(now);
 		watchOrphans(now);
 		// the steps may have freed the last shard
 		long gateDue = this.candidacy.watchGate(now);
 		if (!this.involved && (this.type.called || this.type.alwaysOn != null
 				|| this.type.shards.stream().anyMatch((shard) -> shard.lock != null))) {
 			this.involved = true;
-			this.changed = true;
+			this.type.changed = true;
 		}
 		boolean refusing = this.candidacy.refusesShards();
-		if (this.changed || refusing != this.refusing || !accepted.equals(this.accepted)) {
-			this.changed = false;
+		if (this.type.changed || refusing != this.refusing || !accepted.equals(this.accepted)) {
+			this.type.changed = false;
 			this.refusing = refusing;
 			this.accepted = accepted;
 			announce(accepted, refusing);
 		}
 
 		long due = Math.min(this.peers.flush(now), this.candidacy.awaitsLease() ? now + TICK_MS : Long.MAX_VALUE);
-		due = Math.min(due, Math.min(ahead(this.drainBy, now), ahead(this.candidacy.stableSince() + RECOVERY_MS, now)));
+		due = Math.min(due,
+				Math.min(ahead(this.handOver.drainBy(), now), ahead(this.candidacy.stableSince() + RECOVERY_MS, now)));
 		due = Math.min(due, Math.min(Math.min(gateDue, watchAt), ahead(this.adoptAt, now)));
 		for (Shard shard : this.type.shards) {
 			due = Math.min(due, dueAt(shard, now));
@@ -307,7 +274,7 @@ public final class Placement {
 		if (this.cron != null) {
 			this.cron.review(now);
 		}
-		this.changed = true;
+		this.type.changed = true;
 	}
 
 	private void announce(BitSet accepted, boolean refusing) {
@@ -332,18 +299,10 @@ public final class Placement {
 			case FREE -> (shard.instances > 0) ? now + TICK_MS : ahead(shard.until, now);
 			case CLAIMING ->
 				now + ((shard.probe == null && this.peers.isOffered(shard.number)) ? URGENT_TICK_MS : TICK_MS);
-			case SERVING ->
-				(shard.lapsed || shard.duty == Shard.Duty.SAVING) ? now + URGENT_TICK_MS : moveDueAt(shard, now);
+			case SERVING -> (shard.lapsed || shard.duty == Shard.Duty.SAVING) ? now + URGENT_TICK_MS
+					: (shard.successor != null) ? now + TICK_MS : ahead(this.handOver.offerDueAt(shard), now);
 			case FINISHING, PASSIVATING, HANDING_OVER, ABORTING -> now + URGENT_TICK_MS;
 		};
-	}
-
-	/** A shard that only waits for room among the moves follows the end of one. */
-	private long moveDueAt(Shard shard, long now) {
-		if (shard.successor != null) {
-			return now + TICK_MS;
-		}
-		return (moveTarget(shard) != null) ? ahead(offerAt(shard), now) : Long.MAX_VALUE;
 	}
 
 	private void step(Shard shard, long now) {
@@ -359,13 +318,15 @@ public final class Placement {
 				if (now >= shard.until && wants(shard, now)) {
 					ShardLock lock = this.output.claim(this.type.name + "/" + shard.number);
 					shard.lock = (this.gate != null) ? this.gate.guard(lock) : lock;
-					enter(shard, Shard.State.CLAIMING, now, now);
+					shard.enter(Shard.State.CLAIMING, now, this.mailboxes, now);
 				}
 			}
 			case CLAIMING -> stepClaiming(shard, now);
-			case SERVING -> stepServing(shard, now);
-			case FINISHING, PASSIVATING -> stepFinishing(shard, now);
-			case HANDING_OVER -> stepHandingOver(shard, now);
+			case SERVING, FINISHING, PASSIVATING, HANDING_OVER -> {
+				if (this.handOver.step(shard, now)) {
+					release(shard, now, now);
+				}
+			}
 			case ABORTING -> {
 				if ((shard.instances == 0 && !shard.mayStillWork) || now >= shard.until) {
 					release(shard, now, now);
@@ -401,12 +362,13 @@ public final class Placement {
 		}
 		else if (shard.lock().token() != 0) {
 			releaseProbe(shard);
-			shard.duty = hasBegunToRetire() ? Shard.Duty.CALLS : Shard.Duty.ALL;
+			shard.duty = this.candidacy.hasBegunToRetire() ? Shard.Duty.CALLS : Shard.Duty.ALL;
 			if (this.cron != null) {
 				this.cron.onGranted(shard, now);
 			}
 			// hosts with different lists must not pass a shard to and fro
-			enter(shard, Shard.State.SERVING, shard.isListed() ? now + MOVE_RETRY_MS : now, now);
+			shard.enter(Shard.State.SERVING, shard.isListed() ? now + HandOver.MOVE_RETRY_MS : now, this.mailboxes,
+					now);
 		}
 		else if (!wants(shard, now)) {
 			release(shard, now, now);
@@ -428,126 +390,6 @@ public final class Placement {
 		return !warmsUp || holder == null || this.peers.of(holder).refusing();
 	}
 
-	private void stepServing(Shard shard, long now) {
-		NodeId successor = shard.successor;
-		if (isLastResort() && hasBegunToRetire()) {
-			saveInPlace(shard, now);
-		}
-		else if (isDraining() && !isLastResort() && !awaitsLastRun(shard)
-				&& (this.candidacy.candidates().isEmpty() || now >= this.drainBy)) {
-			enter(shard, Shard.State.FINISHING, now, now);
-		}
-		else if (successor != null) {
-			if (!successor.equals(this.preferred.of(shard)) || now >= shard.until) {
-				setSuccessor(shard, null);
-				shard.until = now + MOVE_RETRY_MS;
-			}
-			else if (this.peers.of(successor).accepted().get(shard.number)) {
-				enter(shard, Shard.State.FINISHING, now + FINISH_MS, now);
-			}
-		}
-	}
-
-	/**
-	 * A run at a stop may take long. Until it has ended, its shard serves calls, and
-	 * leaves the room among the moves to others.
-	 */
-	private boolean awaitsLastRun(Shard shard) {
-		return shard.runs > 0 && !this.mailboxes.allowsRuns();
-	}
-
-	/** Without a successor, a busy entity need not hold up the others in its shard. */
-	private void saveInPlace(Shard shard, long now) {
-		if (shard.duty == Shard.Duty.ALL) {
-			shard.duty = Shard.Duty.SAVING;
-			setSuccessor(shard, null);
-			this.mailboxes.onShardChanged(shard, now);
-			for (Mailbox mailbox : List.copyOf(shard.mailboxes.values())) {
-				if (mailbox.instance != null) {
-					shard.unsaved.add(mailbox);
-					this.mailboxes.end(mailbox, Turn.Kind.PASSIVATE, now);
-				}
-			}
-		}
-		if (shard.duty == Shard.Duty.SAVING && shard.unsaved.isEmpty()) {
-			shard.duty = Shard.Duty.CALLS;
-			if (this.gate != null && shard.mailboxes.isEmpty()) {
-				// hosts with another size of the range wait for that
-				release(shard, now, now);
-			}
-		}
-	}
-
-	private void stepFinishing(Shard shard, long now) {
-		if (shard.instances == 0) {
-			enter(shard, Shard.State.HANDING_OVER, now + this.timing.of(CronHandOver.CONFIRMATION), now);
-			if (this.cron != null) {
-				this.cron.begin(shard);
-			}
-		}
-		else if (!isDraining() && now >= shard.until && !shard.mayAwaitRuns(now)) {
-			shard.mailboxes.values()
-				.stream()
-				.filter((mailbox) -> mailbox.turn != null)
-				.findFirst()
-				.ifPresent(this.output::onMovePostponed);
-			setSuccessor(shard, null);
-			enter(shard, Shard.State.SERVING, now + MOVE_RETRY_MS, now);
-		}
-		else if (shard.state == Shard.State.FINISHING && !shard.runsCalls()) {
-			enter(shard, Shard.State.PASSIVATING, now + PASSIVATE_MS, now);
-		}
-		else if (now >= shard.unblockAt) {
-			// A turn may wait for an entity that is busy with a call into this shard.
-			// The pauses double, so that turns that are merely slow can all end.
-			shard.unblocking = !shard.unblocking;
-			shard.unblockAt = now + (shard.unblocking ? UNBLOCK_MS : now - shard.since);
-			this.mailboxes.onShardChanged(shard, now);
-		}
-	}
-
-	private void stepHandingOver(Shard shard, long now) {
-		List<NodeId> candidates = this.candidacy.candidates();
-		NodeId successor = shard.successor;
-		if (successor != null
-				&& !(candidates.contains(successor) && this.peers.of(successor).accepted().get(shard.number))) {
-			setSuccessor(shard, null);
-		}
-		// without a successor, the recipients follow the candidates
-		this.changed |= shard.successor == null;
-		if (this.cron == null || this.cron.isComplete(shard, candidates) || now >= shard.until) {
-			this.type.shardsMoved++;
-			release(shard, now, now);
-		}
-	}
-
-	private void offerShards(long now) {
-		for (Shard shard : this.type.shards) {
-			if (this.moves < MAX_MOVES && shard.state == Shard.State.SERVING && shard.successor == null
-					&& now >= offerAt(shard)) {
-				NodeId target = moveTarget(shard);
-				if (target != null && !isDraining() && this.peers.of(target).listed() == null && shard.owesCronRun()) {
-					// a released host would lose that run
-					shard.until = now + MOVE_RETRY_MS;
-				}
-				else if (target != null) {
-					setSuccessor(shard, target);
-					shard.until = now + this.timing.leases().stretch(OFFER_MS);
-					this.offerAt = now + OFFER_PAUSE_MS;
-				}
-			}
-		}
-	}
-
-	private long offerAt(Shard shard) {
-		return isDraining() ? Long.MIN_VALUE
-				: Math.max(this.candidacy.stableSince() + STABLE_MS, Math.max(shard.until, this.offerAt));
-	}
-
-	private @Nullable NodeId moveTarget(Shard shard) {
-		return (awaitsLastRun(shard) || this.preferred.isSelf(shard)) ? null : this.preferred.of(shard);
-	}
-
 	private void updateRedirect(Shard shard, long now) {
 		Reply.Redirect redirect = null;
 		NodeId holder = this.peers.holder(shard.number);
@@ -565,9 +407,9 @@ public final class Placement {
 
 	private void abort(Shard shard, long until, long now) {
 		this.type.shardsLost++;
-		setSuccessor(shard, null);
+		shard.setSuccessor(null);
 		shard.mayStillWork = shard.pendingTurns > 0;
-		enter(shard, Shard.State.ABORTING, until, now);
+		shard.enter(Shard.State.ABORTING, until, this.mailboxes, now);
 	}
 
 	private void release(Shard shard, long pauseUntil, long now) {
@@ -580,8 +422,8 @@ public final class Placement {
 		shard.lock().release();
 		shard.lock = null;
 		releaseProbe(shard);
-		setSuccessor(shard, null);
-		enter(shard, Shard.State.FREE, pauseUntil, now);
+		shard.setSuccessor(null);
+		shard.enter(Shard.State.FREE, pauseUntil, this.mailboxes, now);
 	}
 
 	private static void releaseProbe(Shard shard) {
@@ -589,22 +431,6 @@ public final class Placement {
 			shard.probe.release();
 			shard.probe = null;
 		}
-	}
-
-	private void setSuccessor(Shard shard, @Nullable NodeId successor) {
-		this.moves += ((successor != null) ? 1 : 0) - ((shard.successor != null) ? 1 : 0);
-		shard.successor = successor;
-		this.changed = true;
-	}
-
-	private void enter(Shard shard, Shard.State state, long until, long now) {
-		shard.state = state;
-		shard.until = until;
-		shard.since = now;
-		shard.unblocking = false;
-		shard.unblockAt = now + FINISH_MS;
-		this.changed = true;
-		this.mailboxes.onShardChanged(shard, now);
 	}
 
 	/** The environment of a placement. */

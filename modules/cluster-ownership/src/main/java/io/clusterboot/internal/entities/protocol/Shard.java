@@ -11,8 +11,8 @@ import io.clusterboot.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One shard at this host. {@link Placement} sets its state, and {@link Mailboxes} count
- * what it contains.
+ * One shard at this host. {@link Placement} and {@link HandOver} set its state, and
+ * {@link Mailboxes} count what it contains.
  */
 final class Shard {
 
@@ -108,6 +108,22 @@ final class Shard {
 
 	ShardLock lock() {
 		return Objects.requireNonNull(this.lock);
+	}
+
+	void enter(State next, long until, Mailboxes mailboxes, long now) {
+		this.state = next;
+		this.until = until;
+		this.since = now;
+		this.unblocking = false;
+		this.unblockAt = now + HandOver.FINISH_MS;
+		this.type.changed = true;
+		mailboxes.onShardChanged(this, now);
+	}
+
+	void setSuccessor(@Nullable NodeId next) {
+		this.type.moves += ((next != null) ? 1 : 0) - ((this.successor != null) ? 1 : 0);
+		this.successor = next;
+		this.type.changed = true;
 	}
 
 	boolean isOwned() {
