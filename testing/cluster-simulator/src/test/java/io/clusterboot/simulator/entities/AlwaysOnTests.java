@@ -197,7 +197,7 @@ class AlwaysOnTests {
 	void allIdsAreOnAndEvenAfterRandomFaults() {
 		forSeeds(8, 4, listOf(100), () -> {
 			injectFaults(() -> {
-				this.ids.set(this.entities.random.nextInt(100), "tenant-" + this.cluster.now());
+				this.ids.set(this.entities.random.nextInt(100), "added-" + this.entities.random.nextLong());
 				EntityProcess some = this.entities.process(this.cluster.node(this.entities.random.nextInt(4)));
 				some.input(some::readList);
 			});
