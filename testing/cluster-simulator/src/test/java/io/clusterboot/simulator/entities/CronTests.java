@@ -96,6 +96,34 @@ class CronTests {
 	}
 
 	@Test
+	void aHostWhoseApplicationStartsSlowlyDelaysNoRun() {
+		forSeeds(1, 32, 5, null, 10, () -> {
+			stop(this.cluster.node(3));
+			this.entities.startMs = 40_000;
+			this.cluster.node(3).start();
+			this.cluster.runFor(40_000);
+			assertNoneLost();
+			assertThat(this.entities.process(this.cluster.node(3)).instances).hasSizeBetween(7, 9);
+		});
+	}
+
+	@Test
+	void anIdThatIsListedLongAfterACrashCountsNoRunAsLost() {
+		forSeeds(1, 32, 300, null, 10, () -> {
+			List<String> all = this.ids;
+			this.ids = List.of();
+			this.entities.running().forEach((process) -> process.input(process::readList));
+			this.cluster.runFor(10_000);
+			this.cluster.node(3).crash();
+			this.cluster.runFor(this.periodMs);
+			this.ids = all;
+			this.entities.running().forEach((process) -> process.input(process::readList));
+			this.began = this.cluster.now();
+			assertNoneLost();
+		});
+	}
+
+	@Test
 	void aCrashCountsTheRunsThatWereDueMeanwhile() {
 		forSeeds(2, 32, 300, null, 10, () -> {
 			awaitDueTime();

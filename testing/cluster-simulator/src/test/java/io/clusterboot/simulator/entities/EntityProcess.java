@@ -136,7 +136,7 @@ final class EntityProcess implements Placement.Output, RangeGate.Output, RunSche
 		this.placement = new Placement(this.type, this.mailboxes, this.hosts,
 				new Timing(ClusterSettings.builder().build()), this.gate, this, now());
 		if (simulation.isAlwaysOn()) {
-			this.mailboxes.allowRuns(true, now());
+			after(simulation.startMs, () -> this.mailboxes.allowRuns(this.leave == null, now()));
 			after(TICK_MS, this::readList);
 		}
 		node.setBeforeLeaving((leave) -> this.leave = leave);

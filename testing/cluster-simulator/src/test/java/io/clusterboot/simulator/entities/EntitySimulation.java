@@ -77,6 +77,11 @@ final class EntitySimulation implements SimulationListener {
 	/** The schedules of the listed ids. */
 	List<RunRule> rules = List.of();
 
+	/**
+	 * How long the application of a process takes to start, before which no run begins.
+	 */
+	long startMs;
+
 	/** How long each of their runs takes. */
 	long runMs;
 

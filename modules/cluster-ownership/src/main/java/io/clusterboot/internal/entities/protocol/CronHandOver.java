@@ -97,6 +97,11 @@ final class CronHandOver {
 		// a holder that has failed counts as reachable for a while, and announces late
 		long unnoticed = this.timing.leases().failover() + 2 * this.timing.of(BEHIND);
 		for (Shard shard : this.type.shards) {
+			if (this.type.list() != null && !shard.isListed()) {
+				// an id that is listed later has missed nothing
+				this.doubts.remove(shard);
+				continue;
+			}
 			NodeId holder = shard.isOwned() ? null : this.peers.holder(shard.number);
 			Received known = this.received.get(shard);
 			if (holder != null && (known == null || now > known.at() + unnoticed)) {

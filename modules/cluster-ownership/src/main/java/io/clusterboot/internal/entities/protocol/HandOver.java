@@ -96,7 +96,7 @@ final class HandOver {
 			stepFinishing(shard, now);
 		}
 		else if (this.candidacy.isLastResort() && this.candidacy.hasBegunToRetire()) {
-			return saveInPlace(shard, now);
+			saveInPlace(shard, now);
 		}
 		else {
 			stepServing(shard, now);
@@ -111,7 +111,7 @@ final class HandOver {
 			shard.enter(Shard.State.FINISHING, now, this.mailboxes, now);
 		}
 		else if (successor != null) {
-			if (!successor.equals(this.preferred.of(shard)) || now >= shard.until) {
+			if (!successor.equals(moveTarget(shard)) || now >= shard.until) {
 				shard.setSuccessor(null);
 				shard.until = now + MOVE_RETRY_MS;
 			}
@@ -130,7 +130,7 @@ final class HandOver {
 	}
 
 	/** Without a successor, a busy entity need not hold up the others in its shard. */
-	private boolean saveInPlace(Shard shard, long now) {
+	private void saveInPlace(Shard shard, long now) {
 		if (shard.duty == Shard.Duty.ALL) {
 			shard.duty = Shard.Duty.SAVING;
 			shard.setSuccessor(null);
@@ -144,10 +144,11 @@ final class HandOver {
 		}
 		if (shard.duty == Shard.Duty.SAVING && shard.unsaved.isEmpty()) {
 			shard.duty = Shard.Duty.CALLS;
-			// hosts with another size of the range wait for the release
-			return this.candidacy.hasGate() && shard.mailboxes.isEmpty();
+			if (this.candidacy.hasGate() && shard.mailboxes.isEmpty()) {
+				// hosts with another size of the range wait for the release
+				shard.enter(Shard.State.FINISHING, now, this.mailboxes, now);
+			}
 		}
-		return false;
 	}
 
 	private void stepFinishing(Shard shard, long now) {

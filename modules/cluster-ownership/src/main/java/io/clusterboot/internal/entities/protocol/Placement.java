@@ -381,11 +381,12 @@ public final class Placement {
 
 	/**
 	 * The first activation may take seconds to load classes and to open a connection
-	 * pool. Meanwhile, a shard is better served by its holder, unless that must give it
-	 * up.
+	 * pool, and runs begin only when the application has started. Meanwhile, a shard is
+	 * better served by its holder, unless that must give it up.
 	 */
 	private boolean isReadyFor(Shard shard, long now) {
-		boolean warmsUp = this.type.activations == 0 && (this.type.instances > 0 || now < this.acceptAt);
+		boolean warmsUp = (this.type.activations == 0 && (this.type.instances > 0 || now < this.acceptAt))
+				|| (this.type.scheduler != null && !this.mailboxes.allowsRuns());
 		NodeId holder = this.peers.holder(shard.number);
 		return !warmsUp || holder == null || this.peers.of(holder).refusing();
 	}
