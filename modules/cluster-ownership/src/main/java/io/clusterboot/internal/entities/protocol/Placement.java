@@ -271,6 +271,9 @@ public final class Placement {
 	/** Notes the failures and the late runs, which change without an input. */
 	private void review(long now) {
 		this.failing.review(this.candidacy.candidates(), now);
+		if (this.type.scheduler != null) {
+			this.type.scheduler.review(now);
+		}
 		if (this.cron != null) {
 			this.cron.review(now);
 		}

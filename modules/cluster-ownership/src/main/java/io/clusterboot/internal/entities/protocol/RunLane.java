@@ -21,7 +21,7 @@ final class RunLane {
 	/** The first one that is not empty is next. */
 	private final Deque<Set<ScheduledRun>> queues = new ArrayDeque<>();
 
-	/** The runs whose turn came during another run of their id. They go first. */
+	/** The runs whose turn came while their sound id was busy. They go first. */
 	private final Set<ScheduledRun> deferred = new LinkedHashSet<>();
 
 	private int waiting;
@@ -39,6 +39,10 @@ final class RunLane {
 		this.failingLimit = (Math.min(limit, threads) + 1) / 2;
 	}
 
+	boolean hasLimit() {
+		return this.limit < Integer.MAX_VALUE;
+	}
+
 	Set<ScheduledRun> newQueue() {
 		Set<ScheduledRun> queue = new LinkedHashSet<>();
 		this.queues.add(queue);
@@ -46,7 +50,7 @@ final class RunLane {
 	}
 
 	void add(ScheduledRun run, boolean hasHadTurn) {
-		(hasHadTurn ? this.deferred : queueOf(run)).add(run);
+		((hasHadTurn && !run.failing) ? this.deferred : queueOf(run)).add(run);
 		run.state = ScheduledRun.State.QUEUED;
 		this.waiting++;
 	}

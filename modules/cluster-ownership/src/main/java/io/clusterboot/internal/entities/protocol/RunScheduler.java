@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.entities.protocol.ScheduledRun.State;
 import io.clusterboot.internal.jobs.schedule.RunRecord;
@@ -26,6 +27,11 @@ import org.jspecify.annotations.Nullable;
  * it holds up no call, and an id has one run at a time in its mailbox.
  */
 public final class RunScheduler {
+
+	/**
+	 * A run does not keep its turn while it waits for a call that has taken this long.
+	 */
+	private static final long LONG_CALL_MS = 1000;
 
 	private final Mailboxes mailboxes;
 
@@ -154,12 +160,14 @@ public final class RunScheduler {
 		}
 	}
 
-	/** Takes a run out of its mailbox, unless it has started. */
-	private void takeBack(ScheduledRun run) {
+	/** Takes a run out of its mailbox, and returns false if it is not there. */
+	private boolean takeBack(ScheduledRun run) {
 		Mailbox mailbox = (run.state == State.ADMITTED) ? mailboxOf(run) : null;
 		if (mailbox != null && !this.mailboxes.take(mailbox, run::equals).isEmpty()) {
 			run.withdraw();
+			return true;
 		}
+		return false;
 	}
 
 	/** A timer may be early, as it does not follow the wall clock. */
@@ -233,8 +241,9 @@ public final class RunScheduler {
 				ListedId listed = run.listed;
 				Mailbox mailbox = mailboxOf(run);
 				if (mailbox == null || mailbox.instance == null || mailbox.ending != null
-						|| (listed.current != null && !run.equals(listed.current))) {
-					run.withdraw();
+						|| (listed.current != null && !run.equals(listed.current))
+						|| wouldWasteTurn(run, mailbox, now)) {
+					passOver(run);
 				}
 				else {
 					lane.admit(run);
@@ -268,24 +277,49 @@ public final class RunScheduler {
 		run.record = policy.afterRun(record(run), due, policy.lastOverrun(due, duration), now);
 		run.withdraw();
 		run.state = State.UNPLANNED;
+		run.passedOver = 0;
 		this.open.remove(run);
 		ListedId listed = run.listed;
 		if (listed.equals(listed.shard.listed.get(listed.id))) {
-			resume(listed);
 			plan(run, now);
 		}
 	}
 
-	/** Of the runs that have waited for another run of their id, the oldest is next. */
-	private static void resume(ListedId listed) {
-		ScheduledRun oldest = null;
+	/** A turn of an id has ended, so the run that was passed over first is next. */
+	void resume(ListedId listed) {
+		ScheduledRun first = null;
 		for (ScheduledRun run : listed.runs) {
-			if (run.state == State.DUE && (oldest == null || dueOf(run).isBefore(dueOf(oldest)))) {
-				oldest = run;
+			boolean waits = run.passedOver > 0 && (run.state == State.DUE || run.state == State.QUEUED);
+			first = (waits && (first == null || run.passedOver < first.passedOver)) ? run : first;
+		}
+		if (first != null && listed.current == null) {
+			first.withdraw();
+			queue(first, true);
+		}
+	}
+
+	/** Frees the turns of the runs that wait in their mailboxes for a long call. */
+	void review(long now) {
+		for (Turn turn : this.mailboxes.runningTurns()) {
+			Mailbox mailbox = turn.mailbox();
+			ListedId listed = mailbox.shard.listed.get(mailbox.id);
+			ScheduledRun run = (listed != null) ? listed.current : null;
+			if (run != null && equals(mailbox.shard.type.scheduler) && wouldWasteTurn(run, mailbox, now)
+					&& takeBack(run)) {
+				passOver(run);
 			}
 		}
-		if (oldest != null) {
-			queue(oldest, true);
+	}
+
+	private static boolean wouldWasteTurn(ScheduledRun run, Mailbox mailbox, long now) {
+		Turn turn = mailbox.turn;
+		return turn != null && now >= turn.startedAt + LONG_CALL_MS && run.schedule.lane().hasLimit();
+	}
+
+	private static void passOver(ScheduledRun run) {
+		run.withdraw();
+		if (run.passedOver == 0) {
+			run.passedOver = 1 + Stream.of(run.listed.runs).mapToInt((other) -> other.passedOver).max().orElse(0);
 		}
 	}
 

@@ -26,6 +26,9 @@ public final class ScheduledRun implements Chore {
 
 	@Nullable Future<?> alarm;
 
+	/** Orders the runs of an id whose turn came while it was busy; 0 for any other. */
+	int passedOver;
+
 	/** Whether its id was failing when it entered its lane. */
 	boolean failing;
 

@@ -112,6 +112,9 @@ final class WakeUps {
 				else if (turn.call() instanceof Chore chore) {
 					alwaysOn.onSucceeded(listed, chore, now);
 				}
+				if (listed.shard.type.scheduler != null && listed.state == ListedId.State.AWAKE) {
+					listed.shard.type.scheduler.resume(listed);
+				}
 			}
 			case PASSIVATE, DISCARD -> {
 				if (listed.state == ListedId.State.AWAKE) {

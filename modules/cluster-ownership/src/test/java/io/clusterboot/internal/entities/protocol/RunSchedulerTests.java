@@ -20,6 +20,8 @@ import io.clusterboot.internal.jobs.schedule.ParsedCron;
 import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
 import io.clusterboot.internal.time.Timings;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -183,6 +185,42 @@ class RunSchedulerTests implements RunScheduler.Output {
 		assertThat(end(poll, null)).containsExactly("Tenant " + poll.mailbox().id() + " bill");
 		assertThat(end(this.running.get(0), null)).isEmpty();
 		assertThat(end(this.running.get(1), null)).hasSize(2).anyMatch((run) -> run.endsWith("bill"));
+	}
+
+	@Test
+	void runsThatAlwaysFailDoNotKeepAnotherScheduleOfTheirIdFromItsTurn() {
+		SchedulePolicy busy = new IntervalPolicy(true, Duration.ofSeconds(1), Duration.ZERO);
+		host("Tenant", 1, new RunRule("poll", busy, null), new RunRule("push", busy, null),
+				new RunRule("ping", busy, null), new RunRule("bill", DAILY, TWO));
+		List<String> begun = new ArrayList<>();
+		for (int i = 0; i < 40; i++) {
+			advance(2000);
+			endAll(REFUSED);
+			begun.addAll(advance(100));
+		}
+		assertThat(begun.subList(28, 36)).containsOnlyOnce("Tenant 0 bill")
+			.contains("Tenant 0 poll", "Tenant 0 push", "Tenant 0 ping");
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 0, 1000 })
+	void idsThatAreBusyWithLongCallsLeaveTheirTurnsToOthers(long callMs) {
+		HostedType type = host("Tenant", 4, new RunRule("bill", DAILY, TWO));
+		advance(59_999 - callMs);
+		List<Turn> calls = new ArrayList<>();
+		for (Alarm alarm : this.alarms.subList(0, 2)) {
+
+			Mailbox mailbox = alarm.run().listed.shard.mailboxes.get(alarm.run().listed.id);
+			this.mailboxes.onTask(mailbox, type.instanceOf(mailbox.id()), new Chore() {
+			}, this.now);
+			calls.add(next());
+		}
+		assertThat(advance(callMs + 1)).hasSize((callMs > 0) ? 2 : 0);
+		advance(3000);
+		assertThat(this.running).hasSize(2);
+		assertThat(endAll(null)).isEmpty();
+		calls.forEach((call) -> this.mailboxes.onEnded(call, null, this.now));
+		assertThat(start()).hasSize(2);
 	}
 
 	@Test
