@@ -75,6 +75,11 @@ public final class ScheduledRunsLifecycle
 	}
 
 	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
+	@Override
 	public void start() {
 		this.running = true;
 	}
