@@ -13,6 +13,8 @@ import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -74,13 +76,38 @@ class CronTests {
 	}
 
 	@Test
-	void aShardThatIsReleasedWithoutASuccessorKeepsItsTimes() {
+	void aLeaderWhosePassivationsOutlastTheTimeForOffersLosesNoRun() {
 		forSeeds(2, 200, 120, 2, 1000, () -> {
 			// the time for offers ends before most shards had their turn
 			this.entities.passivationMs = 4000;
 			awaitDueTime();
-			stop(this.cluster.node(3));
+			stop(leader());
 			assertNoneLost();
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void runsThatOutlastTheTimeForOffersCostNoneOfTheirNeighbours(boolean releasedLeader) {
+		forSeeds(2, 300, 300, 7, 12_000, () -> {
+			this.entities.namesFormerHolders = !releasedLeader;
+			awaitDueTime();
+			this.cluster.runFor(1000);
+			stop(releasedLeader ? this.cluster.node(3) : leader());
+			assertNoneLost();
+		});
+	}
+
+	@Test
+	void aDeploymentThatRenamesAMethodCountsTheRunsThatWereOwed() {
+		forSeeds(1, 100, 300, 1, 3000, () -> {
+			stop(this.cluster.node(3));
+			RunRule rule = this.entities.rules.get(0);
+			this.entities.rules = List.of(new RunRule("invoice", rule.policy(), rule.limit()));
+			awaitDueTime();
+			this.cluster.node(3).start();
+			this.cluster.runFor(200_000);
+			assertThat(missing()).isPositive().isEqualTo(lost());
 		});
 	}
 
@@ -177,6 +204,10 @@ class CronTests {
 			node.start();
 			this.cluster.runUntil("agreed", 120_000, () -> this.cluster.agreedOn(this.cluster.nodes()));
 		}
+	}
+
+	private SimulatedNode leader() {
+		return this.cluster.node(SimulatedCluster.indexOf(this.cluster.node(0).state().leader().address()));
 	}
 
 	private void stop(SimulatedNode node) {

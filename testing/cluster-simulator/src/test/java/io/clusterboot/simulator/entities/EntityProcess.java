@@ -256,7 +256,7 @@ final class EntityProcess implements Placement.Output, RangeGate.Output, RunSche
 				this.left = true;
 				this.node.putMetadata(ProcessWatch.RELEASED);
 				// a real node answers the calls that are on their way after it has left
-				after(1000, this.leave);
+				after(this.simulation.rules.isEmpty() ? 1000 : 1, this.leave);
 				// the process ends even if its node could not leave
 				after(11_000, this.node::crash);
 			}

@@ -134,7 +134,14 @@ final class CronHandOver {
 		CronTimes times = (proven != null) ? proven.heldUnder(token) : CronTimes.unknown(token, this.rules, time);
 		shard.times = times;
 		int ids = Objects.requireNonNull(this.type.alwaysOn).idsOf(shard).size();
-		if (proven == null && doubt != null && ids > 0) {
+		if (proven != null) {
+			// a deployment has renamed, changed or removed the schedule
+			countAsLost(proven.owed()
+				.stream()
+				.filter((runs) -> this.rules.stream().noneMatch((rule) -> rule.key().equals(runs.schedule())))
+				.toList());
+		}
+		else if (doubt != null && ids > 0) {
 			for (RunRule rule : this.rules) {
 				Instant due = rule.policy().due(RunRecord.first(doubt), time, times.until());
 				if (due != null && !due.isAfter(times.until())) {
@@ -162,7 +169,7 @@ final class CronHandOver {
 		return ((former != 0) ? former == times.token() : recent) ? times : null;
 	}
 
-	/** The instances of a shard have ended, and it has its last times. */
+	/** The instances of a shard have ended, and its last times go out from now on. */
 	void begin(Shard shard) {
 		this.handing.put(shard, this.scheduler.wallTime());
 	}
@@ -188,8 +195,9 @@ final class CronHandOver {
 	/** Without a successor, it is open which host gets the shard. */
 	private boolean isRecipient(NodeId peer, Shard shard, List<NodeId> candidates) {
 		Hosts hosts = this.peers.hosts();
-		return this.peers.of(peer).listed() != null && hosts.isReachable(peer) && ((shard.successor != null)
-				? peer.equals(shard.successor) : candidates.isEmpty() || candidates.contains(peer));
+		return this.peers.of(peer).listed() != null && hosts.isReachable(peer)
+				&& ((shard.successor != null) ? peer.equals(shard.successor) && this.peers.hasAccepted(peer, shard)
+						: candidates.isEmpty() || candidates.contains(peer));
 	}
 
 	/** Whether each host that needs the times of a shard has them, or never gets them. */
@@ -211,10 +219,12 @@ final class CronHandOver {
 		// the next holder of a lost shard counts its runs
 		if (shard.state != Shard.State.ABORTING
 				&& this.peers.hosts().all().stream().noneMatch((peer) -> this.peers.hasTimes(peer, shard))) {
-			for (CronTimes.Owed runs : times.owed()) {
-				this.scheduler.onLost(runs.ids().size(), runs.schedule().split(" ", 2)[0], runs.due());
-			}
+			countAsLost(times.owed());
 		}
+	}
+
+	private void countAsLost(List<CronTimes.Owed> owed) {
+		owed.forEach((runs) -> this.scheduler.onLost(runs.ids().size(), runs.schedule().split(" ", 2)[0], runs.due()));
 	}
 
 	private record Received(Handed handed, long at) {

@@ -90,7 +90,9 @@ final class HandOver {
 	 */
 	boolean step(Shard shard, long now) {
 		if (shard.state == Shard.State.HANDING_OVER) {
-			return stepHandingOver(shard, now);
+			boolean ends = this.cron == null || stepHandingOver(shard, this.cron, now);
+			this.type.shardsMoved += ends ? 1 : 0;
+			return ends;
 		}
 		if (shard.state != Shard.State.SERVING) {
 			stepFinishing(shard, now);
@@ -115,7 +117,7 @@ final class HandOver {
 				shard.setSuccessor(null);
 				shard.until = now + MOVE_RETRY_MS;
 			}
-			else if (this.peers.of(successor).accepted().get(shard.number)) {
+			else if (this.peers.hasAccepted(successor, shard)) {
 				shard.enter(Shard.State.FINISHING, now + FINISH_MS, this.mailboxes, now);
 			}
 		}
@@ -179,20 +181,26 @@ final class HandOver {
 		}
 	}
 
-	private boolean stepHandingOver(Shard shard, long now) {
+	/**
+	 * A shard that has ended its instances without a successor still looks for one if it
+	 * has times. Its claim then waits at the leader, which may be about to leave.
+	 */
+	private boolean stepHandingOver(Shard shard, CronHandOver cron, long now) {
+		// the recipients of the times follow the announcements of other hosts
+		this.type.changed = true;
 		List<NodeId> candidates = this.candidacy.candidates();
+		long patience = this.timing.of(CronHandOver.CONFIRMATION);
 		NodeId successor = shard.successor;
-		if (successor != null
-				&& !(candidates.contains(successor) && this.peers.of(successor).accepted().get(shard.number))) {
-			shard.setSuccessor(null);
+		if (successor == null || !candidates.contains(successor) || !this.peers.hasAccepted(successor, shard)) {
+			boolean offers = shard.isListed() && !this.peers.hosts().leaving() && now < shard.since + patience;
+			shard.setSuccessor(offers ? moveTarget(shard) : null);
+			if (shard.successor != null) {
+				cron.begin(shard);
+				shard.until = now + patience;
+				return false;
+			}
 		}
-		// without a successor, the recipients follow the candidates
-		this.type.changed |= shard.successor == null;
-		if (this.cron == null || this.cron.isComplete(shard, candidates) || now >= shard.until) {
-			this.type.shardsMoved++;
-			return true;
-		}
-		return false;
+		return cron.isComplete(shard, candidates) || now >= shard.until;
 	}
 
 	void offerShards(long now) {

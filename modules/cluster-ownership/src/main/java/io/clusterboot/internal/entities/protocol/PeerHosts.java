@@ -171,6 +171,10 @@ final class PeerHosts {
 			.anyMatch((handed) -> handed.shard() == shard.number && handed.times().equals(shard.times));
 	}
 
+	boolean hasAccepted(NodeId host, Shard shard) {
+		return of(host).accepted().get(shard.number);
+	}
+
 	boolean isOffered(int shard) {
 		return this.offered.get(shard);
 	}
