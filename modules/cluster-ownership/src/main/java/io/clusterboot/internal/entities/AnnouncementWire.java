@@ -43,7 +43,7 @@ final class AnnouncementWire {
 
 	private static EntityAnnouncement.Listed toWire(ShardAnnouncement.Listed listed) {
 		EntityAnnouncement.Listed.Builder wire = EntityAnnouncement.Listed.newBuilder()
-			.setMostlyFailing(listed.mostlyFailing())
+			.setWorking(listed.working())
 			.setFailed(bits(listed.failed()))
 			.setLent(bits(listed.lent()));
 		if (listed.behindSince() != null) {
@@ -54,7 +54,7 @@ final class AnnouncementWire {
 	}
 
 	private static ShardAnnouncement.Listed fromWire(EntityAnnouncement.Listed wire) {
-		return new ShardAnnouncement.Listed(wire.getMostlyFailing(), shards(wire.getFailed()), shards(wire.getLent()),
+		return new ShardAnnouncement.Listed(wire.getWorking(), shards(wire.getFailed()), shards(wire.getLent()),
 				wire.hasBehindSince() ? Instant.ofEpochMilli(wire.getBehindSince()) : null,
 				wire.getHandedList()
 					.stream()

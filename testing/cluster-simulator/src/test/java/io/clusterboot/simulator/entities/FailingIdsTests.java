@@ -27,6 +27,8 @@ class FailingIdsTests {
 
 	private List<String> ids;
 
+	private Duration delay = Duration.ofSeconds(1);
+
 	@Test
 	void aBrokenHostPassesOnAllIdsAndGetsItsShareAgainWhenItIsSound() {
 		forSeeds(2, 16, () -> {
@@ -131,6 +133,62 @@ class FailingIdsTests {
 		});
 	}
 
+	@Test
+	void theEndOfAnOutageMovesNothingAlthoughTheHostsNoticeItOneByOne() {
+		this.delay = Duration.ofMinutes(1);
+		forSeeds(1, 16, () -> {
+			for (SimulatedNode node : this.cluster.nodes()) {
+				restart(node);
+			}
+			this.cluster.runFor(MINUTE_MS);
+			this.entities.fails = (node, id) -> true;
+			this.cluster.runFor(5 * MINUTE_MS);
+			this.entities.fails = (node, id) -> false;
+			this.cluster.runFor(2 * MINUTE_MS);
+			assertThat(this.entities.passedOn).isZero();
+		});
+	}
+
+	@Test
+	void aHostThatStartsDuringAnOutageGetsHardlyMoreThanItsShare() {
+		this.delay = Duration.ofSeconds(20);
+		forSeeds(2, 32, () -> {
+			this.entities.fails = (node, id) -> true;
+			this.cluster.runFor(2 * MINUTE_MS);
+			restart(this.cluster.node(3));
+			this.cluster.runFor(2 * MINUTE_MS);
+			assertThat(idsAt(this.cluster.node(3))).hasSizeBetween(7, 12);
+		});
+	}
+
+	@Test
+	void theOnlyIdMovesToAHostWithoutAny() {
+		forSeeds(1, 1, () -> {
+			SimulatedNode broken = holderOf(this.ids.get(0));
+			this.entities.fails = (node, id) -> node.equals(broken);
+			this.cluster.runUntil("passed on", 20_000, () -> idsAt(broken).isEmpty());
+		});
+	}
+
+	@Test
+	@Tag("slow")
+	void aRareRunThatFailsEverywhereMovesItsSoundNeighboursOnlyOnce() {
+		this.delay = Duration.ofMinutes(4);
+		forSeeds(1, 100, () -> {
+			String id = withNeighbours(this.ids);
+			this.entities.fails = (node, failing) -> failing.equals(id);
+			this.cluster.runFor(40 * MINUTE_MS);
+			assertThat(this.entities.passedOn).isOne();
+		});
+	}
+
+	private void restart(SimulatedNode node) {
+		node.leave();
+		this.cluster.runUntil("left", 40_000, () -> !node.isRunning());
+		node.start();
+		this.cluster.runFor(27_000);
+	}
+
 	private String alone(List<String> candidates) {
 		return candidates.stream().filter((id) -> shardOf(id).size() == 1).findFirst().orElseThrow();
 	}
@@ -168,7 +226,7 @@ class FailingIdsTests {
 			this.entities.lists = (node) -> this.ids;
 			this.entities.runMs = 10;
 			this.entities.rules = List
-				.of(new RunRule("poll", new IntervalPolicy(false, Duration.ofSeconds(1), Duration.ZERO), null));
+				.of(new RunRule("poll", new IntervalPolicy(false, this.delay, Duration.ZERO), null));
 			try {
 				this.cluster.startAll();
 				this.cluster.runFor(MINUTE_MS);

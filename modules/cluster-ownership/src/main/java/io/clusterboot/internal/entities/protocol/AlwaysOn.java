@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -69,6 +70,8 @@ final class AlwaysOn {
 
 	private final Set<ListedId> failing = new LinkedHashSet<>();
 
+	private int succeeded;
+
 	AlwaysOn(int maxWaking) {
 		this.maxWaking = maxWaking;
 	}
@@ -130,7 +133,7 @@ final class AlwaysOn {
 	void onAwake(ListedId listed, long now) {
 		dequeue(listed);
 		listed.state = ListedId.State.AWAKE;
-		listed.hasWorked = true;
+		listed.hasStarted = true;
 		if (listed.failures > 0 && listed.failedRun == null) {
 			this.soundAt.put(listed, now + SOUND_MS);
 		}
@@ -143,7 +146,7 @@ final class AlwaysOn {
 		dequeue(listed);
 		listed.state = ListedId.State.ASLEEP;
 		if (listed.shard.state == Shard.State.SERVING) {
-			boolean recent = listed.hasWorked && listed.failures <= RECENT_FAILURES;
+			boolean recent = listed.hasStarted && listed.failures <= RECENT_FAILURES;
 			((listed.wakeAt == Long.MIN_VALUE) ? this.due : recent ? this.paused : this.chronic).add(listed);
 		}
 	}
@@ -164,6 +167,7 @@ final class AlwaysOn {
 		listed.failedRun = (work instanceof ScheduledRun) ? work : null;
 		listed.cause = EntityStatistics.causeOf(failure);
 		listed.failures++;
+		listed.failedAt = now;
 		if (listed.isFailing()) {
 			this.failing.add(listed);
 		}
@@ -180,6 +184,10 @@ final class AlwaysOn {
 
 	/** The own work of an id has succeeded. */
 	void onSucceeded(ListedId listed, Chore work, long now) {
+		if (!listed.hasSucceeded && (work instanceof ScheduledRun || listed.runs.length == 0)) {
+			listed.hasSucceeded = true;
+			this.succeeded++;
+		}
 		if (work.equals(listed.failedRun)) {
 			onSound(listed);
 		}
@@ -199,6 +207,7 @@ final class AlwaysOn {
 
 	/** The id has left the list, or its shard has left this host. */
 	void forget(ListedId listed) {
+		this.succeeded -= listed.hasSucceeded ? 1 : 0;
 		dequeue(listed);
 		this.failing.remove(listed);
 	}
@@ -212,13 +221,16 @@ final class AlwaysOn {
 		this.soundAt.remove(listed);
 	}
 
-	/**
-	 * Returns the shards with ids that have failed this often in a row, and their number.
-	 */
-	Map<Shard, Long> countFailing(int failures) {
+	/** Returns the ids that have failed this often in a row, by their shards. */
+	Map<Shard, List<ListedId>> failing(int failures) {
 		return this.failing.stream()
 			.filter((listed) -> listed.failures >= failures)
-			.collect(Collectors.groupingBy((listed) -> listed.shard, Collectors.counting()));
+			.collect(Collectors.groupingBy((listed) -> listed.shard));
+	}
+
+	/** Returns how many ids have succeeded at this host, and are not failing. */
+	long working() {
+		return this.succeeded - this.failing.stream().filter((listed) -> listed.hasSucceeded).count();
 	}
 
 	EntityStatistics.Listed statistics(int ids) {

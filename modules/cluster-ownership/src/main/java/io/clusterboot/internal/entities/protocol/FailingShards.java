@@ -2,9 +2,12 @@ package io.clusterboot.internal.entities.protocol;
 
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.jobs.schedule.FailoverPause;
@@ -14,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes on the shards whose listed ids keep failing at this host, as a job is passed on.
  * Hosts announce where a shard has failed, and it goes only to a host where it has not,
- * and where most ids work. So an outage that all hosts share moves nothing.
+ * and where most ids are known to work. A host without ids gets one shard to find that
+ * out. So an outage that all hosts share moves next to nothing.
  * <ul>
  * <li>A shard in which all entities fail tries each such host.</li>
  * <li>A shard with a sound entity moves once, as each move disturbs that entity. Such
@@ -51,7 +55,13 @@ final class FailingShards {
 	/** When the next shard with a sound entity may move. */
 	private long disturbAt = Long.MIN_VALUE;
 
-	private boolean mostlyFailing;
+	/** The hosts to which a shard may go, and since when. */
+	private final Map<NodeId, Long> refuges = new LinkedHashMap<>();
+
+	/** The shards of this host that have failed at another one, and not worked since. */
+	private final Set<Shard> failedBefore = new HashSet<>();
+
+	private boolean working;
 
 	FailingShards(HostedType type, PeerHosts peers) {
 		this.type = type;
@@ -64,9 +74,9 @@ final class FailingShards {
 				|| (this.passedOn.containsKey(shard) && this.passedOn.get(shard).kind() != Kind.RETRYABLE));
 	}
 
-	/** Whether most ids of this host fail, or it has passed them all on. */
-	boolean isMostlyFailing() {
-		return this.mostlyFailing;
+	/** Whether most ids of this host have succeeded here, and are not failing. */
+	boolean isWorking() {
+		return this.working;
 	}
 
 	/** Returns those that this host is the first to pass on. */
@@ -98,26 +108,54 @@ final class FailingShards {
 
 	/** Judges the failures. Call it every few seconds. */
 	void review(List<NodeId> candidates, long now) {
-		Map<Shard, Long> counts = Objects.requireNonNull(this.type.alwaysOn).countFailing(FailoverPause.FAILURES);
+		AlwaysOn alwaysOn = Objects.requireNonNull(this.type.alwaysOn);
+		Map<Shard, List<ListedId>> failingIds = alwaysOn.failing(FailoverPause.FAILURES);
 		// a shard that moves has lost its ids
 		this.failing.keySet()
-			.removeIf((shard) -> !counts.containsKey(shard) && shard.state != Shard.State.HANDING_OVER);
-		counts.keySet().forEach((shard) -> this.failing.putIfAbsent(shard, now));
-		EntityStatistics.Listed listed = Objects.requireNonNull(this.type.statistics().listed());
+			.removeIf((shard) -> !failingIds.containsKey(shard) && shard.state != Shard.State.HANDING_OVER);
+		failingIds.keySet().forEach((shard) -> this.failing.putIfAbsent(shard, now));
+		this.working = 2
+				* alwaysOn.working() > this.type.shards.stream().mapToInt((shard) -> shard.listed.size()).sum();
 		forget(now);
-		this.mostlyFailing = (listed.ids() > 0) ? 2 * listed.failing() > listed.ids() : !failed().isEmpty();
+		watchArrivals();
+		watchRefuges(candidates, now);
 		this.targets.keySet().removeIf((shard) -> shard.successor == null);
-		List<NodeId> sound = candidates.stream().filter(this::isSound).toList();
 		for (Shard shard : this.type.shards) {
-			Long ids = counts.get(shard);
+			List<ListedId> ids = failingIds.get(shard);
 			if (ids != null && shard.successor == null && now >= this.failing.getOrDefault(shard, now) + FAILING_MS) {
-				choose(shard, hasSoundEntity(shard, ids), sound, now);
+				choose(shard, ids, now);
 			}
 		}
 	}
 
-	private static boolean hasSoundEntity(Shard shard, long failingIds) {
-		return shard.listed.size() > failingIds || !shard.listed.keySet().containsAll(shard.mailboxes.keySet());
+	/**
+	 * A slow schedule may fail again only after the former host has forgotten the shard.
+	 */
+	private void watchArrivals() {
+		for (NodeId host : this.peers.hosts().all()) {
+			ShardAnnouncement.Listed listed = this.peers.of(host).listed();
+			if (listed != null) {
+				listed.failed().stream().mapToObj(this.type.shards::get).forEach(this.failedBefore::add);
+			}
+		}
+		this.failedBefore.removeIf((shard) -> !shard.isOwned() || (!hasFailedElsewhere(shard)
+				&& shard.listed.values().stream().allMatch((id) -> id.hasSucceeded && id.failures == 0)));
+	}
+
+	/** A released host announces nothing, and would return the shard. */
+	private void watchRefuges(List<NodeId> candidates, long now) {
+		Map<NodeId, Long> before = Map.copyOf(this.refuges);
+		this.refuges.clear();
+		for (NodeId host : candidates) {
+			ShardAnnouncement.Listed listed = this.peers.of(host).listed();
+			if (listed != null && (listed.working() || (listed.failed().isEmpty() && hasNoIds(host)))) {
+				this.refuges.put(host, before.getOrDefault(host, now));
+			}
+		}
+	}
+
+	private boolean hasNoIds(NodeId host) {
+		return this.peers.of(host).held().stream().mapToObj(this.type.shards::get).noneMatch(Shard::isListed);
 	}
 
 	private void forget(long now) {
@@ -133,23 +171,28 @@ final class FailingShards {
 		});
 	}
 
-	private void choose(Shard shard, boolean disturbs, List<NodeId> sound, long now) {
-		if (disturbs && (now < this.disturbAt || this.restraint.lasts(now) || hasFailedElsewhere(shard)
+	private void choose(Shard shard, List<ListedId> ids, long now) {
+		boolean disturbs = shard.listed.size() > ids.size()
+				|| !shard.listed.keySet().containsAll(shard.mailboxes.keySet());
+		if (disturbs && (now < this.disturbAt || this.restraint.lasts(now) || this.failedBefore.contains(shard)
 				|| this.targets.values().stream().anyMatch((move) -> move.kind() == Kind.DISTURBING))) {
 			return;
 		}
+		// after a shared outage, the ids of this host may just not have run again
+		long failedAt = ids.stream().mapToLong((id) -> id.failedAt).max().orElseThrow();
 		NodeId target = Shards.preferredHost(this.type.name, shard.number,
-				sound.stream().filter((host) -> !hasFailedAt(host, shard)).toList());
+				this.refuges.entrySet()
+					.stream()
+					.filter((refuge) -> refuge.getValue() < failedAt && !hasFailedAt(refuge.getKey(), shard))
+					.map(Map.Entry::getKey)
+					.toList());
 		if (target != null) {
 			this.targets.put(shard, new Move(target, disturbs ? Kind.DISTURBING : Kind.ALL_FAILING));
-
+			if (hasNoIds(target)) {
+				// it has yet to show that anything works there
+				this.refuges.remove(target);
+			}
 		}
-	}
-
-	/** A released host would return the shard. */
-	private boolean isSound(NodeId host) {
-		ShardAnnouncement.Listed listed = this.peers.of(host).listed();
-		return listed != null && !listed.mostlyFailing();
 	}
 
 	private boolean isLentByAnother(Shard shard) {

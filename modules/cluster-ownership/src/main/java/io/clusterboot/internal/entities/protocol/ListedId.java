@@ -21,7 +21,15 @@ public final class ListedId implements Chore {
 	int pauseMs;
 
 	/** Whether it has had an instance at this host. */
-	boolean hasWorked;
+	boolean hasStarted;
+
+	/**
+	 * Whether a run has succeeded at this host, or its activation if it has no schedule.
+	 */
+	boolean hasSucceeded;
+
+	/** When it has failed last. */
+	long failedAt;
 
 	State state = State.ASLEEP;
 

@@ -285,11 +285,11 @@ public final class Placement {
 		BitSet failed = this.failing.failed();
 		BitSet lent = this.failing.lent();
 		CronHandOver cron = this.cron;
-		this.peers.update(this.involved, (peer) -> new ShardAnnouncement.Content(refusing, held,
-				this.type.shardsWith((shard) -> peer.equals(shard.successor)), accepted,
-				(this.type.alwaysOn == null) ? null
-						: new ShardAnnouncement.Listed(this.failing.isMostlyFailing(), failed, lent,
-								(cron != null) ? cron.behindSince() : null,
+		this.peers.update(this.involved,
+				(peer) -> new ShardAnnouncement.Content(refusing, held,
+						this.type.shardsWith((shard) -> peer.equals(shard.successor)), accepted,
+						(this.type.alwaysOn == null) ? null : new ShardAnnouncement.Listed(this.failing.isWorking(),
+								failed, lent, (cron != null) ? cron.behindSince() : null,
 								(cron != null) ? cron.timesFor(peer, this.candidacy.candidates()) : List.of())));
 	}
 

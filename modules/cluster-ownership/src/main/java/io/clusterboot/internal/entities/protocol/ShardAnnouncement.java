@@ -39,13 +39,13 @@ public record ShardAnnouncement(long version, long seen, boolean unconfirmed, Co
 	/**
 	 * The state of the listed ids of a host.
 	 *
-	 * @param mostlyFailing whether most of them fail
+	 * @param working see {@link FailingShards#isWorking}
 	 * @param failed see {@link FailingShards#failed}
 	 * @param lent see {@link FailingShards#lent}
 	 * @param behindSince when its oldest cron run was due that is late; null for none
 	 * @param handed the times of the shards that it is about to release
 	 */
-	public record Listed(boolean mostlyFailing, BitSet failed, BitSet lent, @Nullable Instant behindSince,
+	public record Listed(boolean working, BitSet failed, BitSet lent, @Nullable Instant behindSince,
 			List<Handed> handed) {
 	}
 
