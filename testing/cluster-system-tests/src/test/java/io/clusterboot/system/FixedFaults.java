@@ -192,6 +192,7 @@ final class FixedFaults {
 		this.deployment.history().of(Workload.REMINDERS).forEach((run) -> runs.add(run.due(), "" + run.process()));
 		runs.assertNoneLost(start, end);
 		this.promises.awaitRunsReported(Workload.REMINDERS, start);
+		this.partitions.assertNoCronRunLost(start);
 	}
 
 	/** Checks the time between the faults too, in which replicas return. */

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The work of all replicas by one clock, and the rules that it must keep: work for a key
- * never overlaps, no run of a job is doubled, and tokens never fall. A key is a lock, a
- * job, or one of the {@link Partitions}.
+ * never overlaps, no run with a due time is doubled, and tokens never fall. A key is a
+ * lock, a job, or one of the {@link Partitions}.
  * <p>
  * There is one exception. A frozen owner does not notice that it is replaced. After the
  * thaw it may briefly continue the one piece of work that it was granted before, with a
@@ -175,12 +175,13 @@ final class History {
 	}
 
 	/**
-	 * A hold of a lock, a run of a job, or a run or an instance of a partition.
+	 * A hold of a lock, a run of a job or a tenant, or a run or an instance of a
+	 * partition.
 	 *
-	 * @param key the name of the lock, the job or the partition
+	 * @param key the name of the lock, the job, the partition or the schedule of a tenant
 	 * @param process the id of the process
 	 * @param token the fencing token
-	 * @param due when the run of a job was due; otherwise null
+	 * @param due when the run of a job or of a tenant was due; otherwise null
 	 * @param start when it began
 	 * @param end the last time at which it certainly went on
 	 * @param interrupted when its thread was interrupted, if it was

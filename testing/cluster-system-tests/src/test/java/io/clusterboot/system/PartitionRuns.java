@@ -2,7 +2,9 @@ package io.clusterboot.system;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.clusterboot.system.History.Work;
 
@@ -80,6 +82,31 @@ final class PartitionRuns {
 		assertThat(this.deployment.history().earlyPartitionsOf(nodes.stream().map(ClusterProcess::pid).toList()))
 			.as("work of the new range before the end of the old one")
 			.isEmpty();
+	}
+
+	/** Waits until each tenant has had each cron run that was due since a time. */
+	void assertNoCronRunLost(Instant since) {
+		Instant now = Instant.now();
+		assertThat(now).as("a period after %s", since).isAfter(since.plus(Partitions.CRON_PERIOD));
+		Fleet.until(() -> missingCronRuns(since, now).isEmpty(), Partitions.CRON_PERIOD,
+				() -> "these cron runs take place: " + missingCronRuns(since, now));
+	}
+
+	private List<String> missingCronRuns(Instant after, Instant until) {
+		History history = this.deployment.history();
+		List<String> missing = new ArrayList<>();
+		for (String tenant : Partitions.TENANTS) {
+			for (int offset : Partitions.CRON_OFFSETS) {
+				String key = Partitions.cronKey(tenant, offset);
+				List<Instant> done = history.of(key).stream().map(Work::due).toList();
+				Stream
+					.iterate(Partitions.lastDue(offset, until), after::isBefore,
+							(due) -> due.minus(Partitions.CRON_PERIOD))
+					.filter((due) -> !done.contains(due))
+					.forEach((due) -> missing.add(key + " at " + due));
+			}
+		}
+		return missing;
 	}
 
 	private void setSize(int size) {
