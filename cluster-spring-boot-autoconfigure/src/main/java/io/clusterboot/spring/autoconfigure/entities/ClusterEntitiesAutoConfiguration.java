@@ -119,8 +119,9 @@ public final class ClusterEntitiesAutoConfiguration {
 	@Conditional(OnEntityCondition.class)
 	@ConditionalOnBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
 	ScheduledRunsLifecycle clusterScheduledRunsLifecycle(EntityNode node, ShutdownSequence shutdown,
-			ConfigurableApplicationContext context) {
-		return new ScheduledRunsLifecycle(node, context, shutdown::workTimeout, shutdown::timeout);
+			ClusterShutdownProperties properties, ConfigurableApplicationContext context) {
+		return new ScheduledRunsLifecycle(node, context, shutdown::workTimeout, shutdown::timeout,
+				properties.saveEntitiesEarly() && !shutdown.timeout().isZero());
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -177,7 +178,7 @@ public final class ClusterEntitiesAutoConfiguration {
 					() -> firstOf(context, "clusterboot.shutdown-work-timeout", "clusterboot.shutdown-timeout",
 							"spring.lifecycle.timeout-per-shutdown-phase")
 						.orElseGet(() -> new LifecycleProperties().getTimeoutPerShutdownPhase()),
-					() -> leaveTimeout(context));
+					() -> leaveTimeout(context), false);
 		}
 
 		private static LocalEntityLifecycle lifecycle(ShutdownStage stage, boolean enabled, EntityNode node,

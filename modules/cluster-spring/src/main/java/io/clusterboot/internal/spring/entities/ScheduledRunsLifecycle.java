@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -20,15 +21,13 @@ import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.ContextStartedEvent;
-import org.springframework.core.Ordered;
 
 /**
  * Gives the scheduled runs of entities the life of jobs. They begin when all lifecycle
  * beans have started, and none begins once the context stops. The present ones then get
  * the time for work, after which they are interrupted.
  */
-public final class ScheduledRunsLifecycle
-		implements SmartLifecycle, ApplicationListener<ApplicationContextEvent>, Ordered {
+public final class ScheduledRunsLifecycle implements SmartLifecycle, ApplicationListener<ApplicationContextEvent> {
 
 	private final EntityNode node;
 
@@ -38,16 +37,23 @@ public final class ScheduledRunsLifecycle
 
 	private final Supplier<Duration> leaveTimeout;
 
+	private final boolean handsOver;
+
 	private volatile boolean running;
 
-	private volatile long closedAtNanos;
+	private volatile @Nullable Long closedAtNanos;
 
+	/**
+	 * Creates the lifecycle.
+	 * @param handsOver whether other members take the ids at once when the context closes
+	 */
 	public ScheduledRunsLifecycle(EntityNode node, ConfigurableApplicationContext context,
-			Supplier<Duration> workTimeout, Supplier<Duration> leaveTimeout) {
+			Supplier<Duration> workTimeout, Supplier<Duration> leaveTimeout, boolean handsOver) {
 		this.node = node;
 		this.context = context;
 		this.workTimeout = workTimeout;
 		this.leaveTimeout = leaveTimeout;
+		this.handsOver = handsOver;
 	}
 
 	@Override
@@ -62,16 +68,10 @@ public final class ScheduledRunsLifecycle
 		else if (event instanceof ContextClosedEvent) {
 			this.closedAtNanos = System.nanoTime();
 			CompletableFuture<Void> unused = this.node.runtime().stopRuns();
+			if (this.handsOver) {
+				this.node.runtime().handOverScheduled();
+			}
 		}
-	}
-
-	/**
-	 * Follows the delay of a shutdown. At the start, it precedes the listeners of the
-	 * application, which may wait for a run.
-	 */
-	@Override
-	public int getOrder() {
-		return HIGHEST_PRECEDENCE + 1;
 	}
 
 	@Override
@@ -94,7 +94,8 @@ public final class ScheduledRunsLifecycle
 		}
 		// a run gets no less than a call, which has the two stages of the entities
 		Duration limit = Collections.max(List.of(this.workTimeout.get(), leave.multipliedBy(2)));
-		Duration left = this.context.isClosed() ? limit.minusNanos(System.nanoTime() - this.closedAtNanos) : limit;
+		Long closedAt = this.closedAtNanos;
+		Duration left = (closedAt != null) ? limit.minusNanos(System.nanoTime() - closedAt) : limit;
 		EntityRuntime runtime = this.node.runtime();
 		try {
 			runtime.stopRuns().get(left.toMillis(), TimeUnit.MILLISECONDS);
