@@ -144,7 +144,7 @@ class ScheduleContractTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = "ENTITY")
+	@EnumSource
 	void aPlannedRunDoesNotBeginAfterAnInjectedLifecycleBeanHasStopped(Kind kind) {
 		this.work.whileStopping = () -> hold(QUIET.multipliedBy(2));
 		start(kind, "rate=" + QUIET.toMillis());

@@ -55,6 +55,7 @@ public final class SingletonLifecycle implements SmartLifecycle, AutoCloseable {
 		this.jobs = jobs;
 		this.end = end;
 		this.timeout = timeout;
+		end.beforeEnd(singletons::stopRuns);
 		this.roles = new RoleWatch(cluster, singletons::roles);
 		singletons.offers.connect(NodeServices.of(cluster).offers(), settings.roles());
 		jobs.onMembersChanged(this::onJobsChanged);

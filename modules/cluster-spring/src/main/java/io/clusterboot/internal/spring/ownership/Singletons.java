@@ -242,6 +242,12 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 		return ended;
 	}
 
+	/** Lets no further run begin, as the beans that jobs need are about to stop. */
+	@SuppressWarnings("FutureReturnValueIgnored") // a release waits for the runs
+	synchronized void stopRuns() {
+		this.byName.values().forEach((singleton) -> singleton.jobs().stop());
+	}
+
 	/**
 	 * Claims nothing further, and leaves the end of the present claims to the shutdown.
 	 */
