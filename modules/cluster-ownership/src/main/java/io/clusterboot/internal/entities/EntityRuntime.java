@@ -124,7 +124,9 @@ public final class EntityRuntime implements AutoCloseable {
 			this.stopServing = this.network.serve(host);
 			this.host = host;
 			host.start();
-			Loggers.ENTITIES.info("Hosting entities: {}", String.join(", ", names));
+			Loggers.ENTITIES.info("Hosting entities: {}{}", String.join(", ", names),
+					types.stream().allMatch((type) -> type.rules().isEmpty()) ? ""
+							: ". Their scheduled runs begin when all lifecycle beans have started");
 			types.forEach(this::checkConcurrency);
 		}
 	}

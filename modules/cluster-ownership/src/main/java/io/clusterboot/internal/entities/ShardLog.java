@@ -70,8 +70,8 @@ final class ShardLog {
 	private void logRuns(String type, EntityStatistics.Runs present, EntityStatistics.Runs before) {
 		if (present.lost().count() > before.lost().count()) {
 			Loggers.ENTITIES.warn(
-					"Cron runs may be lost: {} of type {}, such as {}. Their ids have changed their member without a record of these runs, "
-							+ "as after a crash. They are not repeated, so check whether they have taken place",
+					"Cron runs may be lost: {} of type {}, such as {}. No member has taken them over, as after a crash or a stop without a successor. "
+							+ "They are not repeated, so check whether they have taken place",
 					present.lost().count() - before.lost().count(), type, present.lost().example());
 		}
 		if (present.skipped().count() > before.skipped().count()) {

@@ -205,7 +205,7 @@ final class TurnRunner {
 			this.notices.log(turn.isAborted() ? Level.DEBUG : Level.WARN, "entities.discarded",
 					turn.mailbox().type() + turn.kind() + (alwaysOn ? failure.getClass().getName() : ""),
 					"Entity discarded: " + turn.mailbox() + ", because " + turn + " has failed with " + failure
-							+ (alwaysOn ? ". A listed id starts again, after a pause that grows with its failures"
+							+ (alwaysOn ? ". A listed id starts again after a pause"
 									: ". The next call activates a new instance"),
 					(failure instanceof UndeliveredException) ? null : failure);
 		}

@@ -174,6 +174,17 @@ class CronTests {
 	}
 
 	@Test
+	void aStopOfAllHostsCountsTheRunsThatWereOwed() {
+		forSeeds(2, 200, 300, 1, 3000, () -> {
+			awaitDueTime();
+			this.cluster.runFor(2000);
+			this.cluster.nodes().forEach(SimulatedNode::leave);
+			this.cluster.runFor(30_000);
+			assertThat(missing()).isPositive().isEqualTo(lost());
+		});
+	}
+
+	@Test
 	void aCrashBetweenTwoRunsCountsNone() {
 		forSeeds(2, 32, 300, null, 10, () -> {
 			awaitDueTime();

@@ -209,16 +209,16 @@ final class CronHandOver {
 	}
 
 	/**
-	 * This host gives up a shard. Unless another one has its times, the owed runs are
+	 * This host gives up a shard. Unless a candidate has its times, the owed runs are
 	 * lost.
 	 */
-	void onReleased(Shard shard) {
+	void onReleased(Shard shard, List<NodeId> candidates) {
 		CronTimes times = Objects.requireNonNull(shard.times);
 		this.doubts.put(shard, times.allDoneUntil());
 		this.handing.remove(shard);
 		// the next holder of a lost shard counts its runs
 		if (shard.state != Shard.State.ABORTING
-				&& this.peers.hosts().all().stream().noneMatch((peer) -> this.peers.hasTimes(peer, shard))) {
+				&& candidates.stream().noneMatch((peer) -> this.peers.hasTimes(peer, shard))) {
 			countAsLost(times.owed());
 		}
 	}

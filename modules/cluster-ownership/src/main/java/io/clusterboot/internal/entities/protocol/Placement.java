@@ -418,7 +418,7 @@ public final class Placement {
 
 	private void release(Shard shard, long pauseUntil, long now) {
 		if (this.cron != null && shard.state != Shard.State.CLAIMING) {
-			this.cron.onReleased(shard);
+			this.cron.onReleased(shard, this.candidacy.candidates());
 		}
 		if (this.failing.onReleased(shard, now)) {
 			this.output.onFailingShardMoved(Objects.requireNonNull(shard.successor));
