@@ -438,8 +438,14 @@ final class EntityProcess implements Placement.Output, RangeGate.Output, RunSche
 			.flatMap((handed) -> handed.times().owed().stream())
 			.mapToLong((owed) -> (long) Long.BYTES * owed.ids().size())
 			.sum() < maxPayloadBytes(), "an announcement is too large", to);
+		ShardAnnouncement.Content content = announcement.content();
+		ShardAnnouncement plain = new ShardAnnouncement(announcement.version(), announcement.seen(),
+				announcement.unconfirmed(), new ShardAnnouncement.Content(content.refusing(), content.held(),
+						content.offered(), content.accepted(), null));
 		this.simulation.sendUnreliably(this.node, to, (target) -> {
-			target.placement.onAnnouncement(self, announcement, target.now());
+			boolean released = this.node.equals(this.simulation.released)
+					|| target.node.equals(this.simulation.released);
+			target.placement.onAnnouncement(self, released ? plain : announcement, target.now());
 			target.wake();
 		});
 	}

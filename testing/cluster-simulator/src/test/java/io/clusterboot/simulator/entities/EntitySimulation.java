@@ -94,6 +94,9 @@ final class EntitySimulation implements SimulationListener {
 	/** False stands for a leader of a released version. */
 	boolean namesFormerHolders = true;
 
+	/** A node whose announcements are those of a released version. */
+	SimulatedNode released;
+
 	int maxPayloadBytes = 1 << 20;
 
 	/** All processes, also those that have ended. */

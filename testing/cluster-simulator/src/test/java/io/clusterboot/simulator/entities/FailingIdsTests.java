@@ -2,10 +2,12 @@ package io.clusterboot.simulator.entities;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.clusterboot.Member;
 import io.clusterboot.internal.entities.protocol.RunRule;
 import io.clusterboot.internal.entities.protocol.Shards;
 import io.clusterboot.internal.jobs.schedule.IntervalPolicy;
@@ -34,8 +36,7 @@ class FailingIdsTests {
 		forSeeds(2, 16, () -> {
 			SimulatedNode broken = this.cluster.node(1);
 			int share = idsAt(broken).size();
-			this.entities.fails = (node, id) -> node.equals(broken);
-			this.cluster.runUntil("passed on", 20_000, () -> idsAt(broken).isEmpty());
+			breakHost(broken);
 			this.entities.fails = (node, id) -> false;
 			this.cluster.runFor(4 * MINUTE_MS);
 			assertThat(moves()).isEqualTo(share);
@@ -52,6 +53,32 @@ class FailingIdsTests {
 			this.cluster.runFor(30 * MINUTE_MS);
 			assertThat(idsAt(this.cluster.node(1))).isEmpty();
 			assertThat(this.entities.passedOn).as("at once, after 5 min and after 15 min").isBetween(10, 14);
+		});
+	}
+
+	@Test
+	void aBrokenHostGetsNoIdsOfOneThatStops() {
+		forSeeds(2, 16, () -> {
+			breakHost(this.cluster.node(1));
+			int passedOn = this.entities.passedOn;
+			this.cluster.node(3).leave();
+			this.cluster.runFor(MINUTE_MS);
+			assertThat(this.entities.passedOn).isEqualTo(passedOn);
+			assertThat(idsAt(this.cluster.node(1))).isEmpty();
+		});
+	}
+
+	@Test
+	void noShardMovesToAndFroBesideAReleasedHost() {
+		forSeeds(2, 16, () -> {
+			breakHost(this.cluster.node(1));
+			this.entities.released = this.cluster.node(3);
+			restart(this.cluster.node(3));
+			List.of(0, 2).forEach((sound) -> this.cluster.node(sound).putMetadata(Map.of(Member.STANDBY_KEY, "true")));
+			this.cluster.runFor(MINUTE_MS);
+			int moves = moves();
+			this.cluster.runFor(MINUTE_MS);
+			assertThat(moves()).isEqualTo(moves);
 		});
 	}
 
@@ -180,6 +207,12 @@ class FailingIdsTests {
 			this.cluster.runFor(40 * MINUTE_MS);
 			assertThat(this.entities.passedOn).isOne();
 		});
+	}
+
+	private void breakHost(SimulatedNode broken) {
+		this.entities.fails = (node, id) -> node.equals(broken);
+		this.cluster.runUntil("passed on", 20_000, () -> idsAt(broken).isEmpty());
+		this.cluster.runFor(5000);
 	}
 
 	private void restart(SimulatedNode node) {

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.jobs.schedule.FailoverPause;
@@ -74,7 +76,10 @@ final class FailingShards {
 				|| (this.passedOn.containsKey(shard) && this.passedOn.get(shard).kind() != Kind.RETRYABLE));
 	}
 
-	/** Whether most ids of this host have succeeded here, and are not failing. */
+	/**
+	 * Whether most ids of this host have succeeded here, and are not failing. Without
+	 * ids, whether it has passed on none recently.
+	 */
 	boolean isWorking() {
 		return this.working;
 	}
@@ -91,13 +96,27 @@ final class FailingShards {
 	/** Returns for each shard the candidate that has lent it; null for none. */
 	@Nullable NodeId[] lenders(List<NodeId> candidates) {
 		@Nullable NodeId[] lenders = new NodeId[Shards.COUNT];
-		for (NodeId host : candidates) {
+		for (NodeId host : hasReleasedHost(candidates) ? List.<NodeId>of() : candidates) {
 			ShardAnnouncement.Listed listed = this.peers.of(host).listed();
 			BitSet lent = host.equals(this.peers.hosts().self()) ? lent()
 					: (listed != null) ? listed.lent() : new BitSet();
 			lent.stream().forEach((shard) -> lenders[shard] = host);
 		}
 		return lenders;
+	}
+
+	/**
+	 * Returns the lenders that have passed on all their ids, and should get no others.
+	 */
+	Set<NodeId> broken(@Nullable NodeId[] lenders, @Nullable NodeId[] holders) {
+		Set<NodeId> broken = Stream.of(lenders)
+			.flatMap(Stream::ofNullable)
+			.filter((host) -> !isWorking(host))
+			.collect(Collectors.toCollection(HashSet::new));
+		this.type.shards.stream()
+			.filter((shard) -> lenders[shard.number] == null && shard.isListed())
+			.forEach((shard) -> broken.remove(holders[shard.number]));
+		return broken;
 	}
 
 	/** Returns where a shard should move; null if it should stay. */
@@ -114,8 +133,8 @@ final class FailingShards {
 		this.failing.keySet()
 			.removeIf((shard) -> !failingIds.containsKey(shard) && shard.state != Shard.State.HANDING_OVER);
 		failingIds.keySet().forEach((shard) -> this.failing.putIfAbsent(shard, now));
-		this.working = 2
-				* alwaysOn.working() > this.type.shards.stream().mapToInt((shard) -> shard.listed.size()).sum();
+		int listed = this.type.shards.stream().mapToInt((shard) -> shard.listed.size()).sum();
+		this.working = (listed > 0) ? 2 * alwaysOn.working() > listed : !this.memory.lasts(now);
 		forget(now);
 		watchArrivals();
 		watchRefuges(candidates, now);
@@ -142,16 +161,25 @@ final class FailingShards {
 				&& shard.listed.values().stream().allMatch((id) -> id.hasSucceeded && id.failures == 0)));
 	}
 
-	/** A released host announces nothing, and would return the shard. */
 	private void watchRefuges(List<NodeId> candidates, long now) {
 		Map<NodeId, Long> before = Map.copyOf(this.refuges);
 		this.refuges.clear();
-		for (NodeId host : candidates) {
-			ShardAnnouncement.Listed listed = this.peers.of(host).listed();
-			if (listed != null && (listed.working() || (listed.failed().isEmpty() && hasNoIds(host)))) {
+		for (NodeId host : hasReleasedHost(candidates) ? List.<NodeId>of() : candidates) {
+			if (!host.equals(this.peers.hosts().self()) && isWorking(host)) {
 				this.refuges.put(host, before.getOrDefault(host, now));
 			}
 		}
+	}
+
+	/** It knows of no failures, and would move shards back. */
+	private boolean hasReleasedHost(List<NodeId> candidates) {
+		return candidates.stream()
+			.anyMatch((host) -> !host.equals(this.peers.hosts().self()) && this.peers.of(host).listed() == null);
+	}
+
+	private boolean isWorking(NodeId host) {
+		ShardAnnouncement.Listed listed = this.peers.of(host).listed();
+		return host.equals(this.peers.hosts().self()) ? this.working : listed != null && listed.working();
 	}
 
 	private boolean hasNoIds(NodeId host) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 import io.clusterboot.NodeId;
@@ -90,13 +91,14 @@ final class PreferredHosts {
 		@Nullable NodeId[] lenders = this.failing.lenders(candidates);
 		boolean few = Spread.tolerance(ids, candidates) == 0;
 		int[] others = few ? loadsOfOtherTypes(candidates) : new int[candidates.size()];
-		List<Object> facts = List.of(ids, candidates, Arrays.asList(holders), Arrays.asList(lenders),
+		Set<NodeId> broken = this.failing.broken(lenders, holders);
+		List<Object> facts = List.of(ids, candidates, broken, Arrays.asList(holders), Arrays.asList(lenders),
 				IntStream.of(others).boxed().toList());
 		if (facts.equals(this.planned)) {
 			return false;
 		}
 		this.planned = facts;
-		this.plan = Spread.plan(this.type.name, ids, holders, lenders, candidates, others);
+		this.plan = Spread.plan(this.type.name, ids, holders, new Spread.Loans(lenders, broken), candidates, others);
 		this.type.loads = few ? new Loads(candidates, count(ids, holders, lenders), count(ids, this.plan, lenders))
 				: null;
 		return true;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -52,15 +53,16 @@ final class Spread {
 	/**
 	 * Returns the host for each shard; null for one without ids, or without any host.
 	 * @param holders the holder of each shard, which need not be among the hosts
-	 * @param lenders for each shard that has failed, the host for which it still counts
 	 * @param others for each host, its ids of other types that have few
 	 */
-	static @Nullable NodeId[] plan(String type, IdList ids, @Nullable NodeId[] holders, @Nullable NodeId[] lenders,
-			List<NodeId> hosts, int[] others) {
+	static @Nullable NodeId[] plan(String type, IdList ids, @Nullable NodeId[] holders, Loans loans, List<NodeId> hosts,
+			int[] others) {
 		Spread spread = new Spread(type, ids, hosts);
 		@Nullable NodeId[] plan = new NodeId[Shards.COUNT];
+		// such a host is the emptiest only if all are
+		loans.broken().forEach((host) -> spread.loads[hosts.indexOf(host)] += ids.size());
 		for (int shard : List.copyOf(spread.shards)) {
-			NodeId lender = lenders[shard];
+			NodeId lender = loans.lenders()[shard];
 			if (lender != null && hosts.size() > 1) {
 				plan[shard] = spread.placeLent(shard, lender, holders[shard]);
 			}
@@ -160,6 +162,17 @@ final class Spread {
 
 	private int weight(int shard) {
 		return this.ids.of(shard).size();
+	}
+
+	/**
+	 * What {@link FailingShards} have done.
+	 *
+	 * @param lenders for each shard that was passed on, the host for which it still
+	 * counts
+	 * @param broken those of them that have passed on all their ids
+	 */
+	@SuppressWarnings("ArrayRecordComponent") // it is never compared
+	record Loans(@Nullable NodeId[] lenders, Set<NodeId> broken) {
 	}
 
 }

@@ -3,6 +3,7 @@ package io.clusterboot.internal.entities.protocol;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,6 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for {@link Spread}. */
 class SpreadTests {
+
+	private static final Spread.Loans NO_LOANS = new Spread.Loans(new NodeId[Shards.COUNT], Set.of());
 
 	private final SplittableRandom random = new SplittableRandom(75);
 
@@ -67,8 +70,8 @@ class SpreadTests {
 		List<NodeId> hosts = randomHosts(3);
 		IdList ids = new IdList(List.of("0"));
 		assertThat(IntStream.range(0, 16)
-			.mapToObj((type) -> Spread.plan("Type" + type, ids, new NodeId[Shards.COUNT], new NodeId[Shards.COUNT],
-					hosts, new int[3])[Shards.of("0")]))
+			.mapToObj((type) -> Spread.plan("Type" + type, ids, new NodeId[Shards.COUNT], NO_LOANS, hosts,
+					new int[3])[Shards.of("0")]))
 			.containsAll(hosts);
 	}
 
@@ -78,7 +81,7 @@ class SpreadTests {
 	}
 
 	private static NodeId[] plan(IdList ids, NodeId[] holders, List<NodeId> hosts) {
-		return Spread.plan("Worker", ids, holders, new NodeId[Shards.COUNT], hosts, new int[hosts.size()]);
+		return Spread.plan("Worker", ids, holders, NO_LOANS, hosts, new int[hosts.size()]);
 	}
 
 	private static List<Integer> loads(IdList ids, NodeId[] plan, List<NodeId> hosts) {
