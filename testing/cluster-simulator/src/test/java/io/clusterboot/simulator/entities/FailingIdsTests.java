@@ -209,6 +209,19 @@ class FailingIdsTests {
 		});
 	}
 
+	@Test
+	@Tag("slow")
+	void aRareRunDoesNotReturnToABrokenHostBeforeItHasRunElsewhere() {
+		this.delay = Duration.ofMinutes(6);
+		forSeeds(1, 16, () -> {
+			SimulatedNode broken = this.cluster.node(1);
+			this.entities.fails = (node, id) -> node.equals(broken);
+			this.cluster.runUntil("passed on", 20 * MINUTE_MS, () -> idsAt(broken).isEmpty());
+			this.cluster.runFor(7 * MINUTE_MS);
+			assertThat(idsAt(broken)).isEmpty();
+		});
+	}
+
 	private void breakHost(SimulatedNode broken) {
 		this.entities.fails = (node, id) -> node.equals(broken);
 		this.cluster.runUntil("passed on", 20_000, () -> idsAt(broken).isEmpty());

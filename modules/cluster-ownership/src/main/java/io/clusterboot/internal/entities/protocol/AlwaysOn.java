@@ -167,6 +167,7 @@ final class AlwaysOn {
 		listed.failedRun = (work instanceof ScheduledRun) ? work : null;
 		listed.cause = EntityStatistics.causeOf(failure);
 		listed.failures++;
+		listed.failureIntervalMs = (int) Math.min(Integer.MAX_VALUE, now - listed.failedAt);
 		listed.failedAt = now;
 		if (listed.isFailing()) {
 			this.failing.add(listed);

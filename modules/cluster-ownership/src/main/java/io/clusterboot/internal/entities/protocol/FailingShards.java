@@ -37,6 +37,9 @@ final class FailingShards {
 	/** How long a shard fails before it moves. Other hosts announce an outage sooner. */
 	private static final long FAILING_MS = Pacing.SEARCH.ms();
 
+	/** A shard stays away for this many of its runs, as its return may cost three. */
+	private static final int INTERVALS = 100;
+
 	private final HostedType type;
 
 	private final PeerHosts peers;
@@ -59,9 +62,6 @@ final class FailingShards {
 
 	/** The hosts to which a shard may go, and since when. */
 	private final Map<NodeId, Long> refuges = new LinkedHashMap<>();
-
-	/** The shards of this host that have failed at another one, and not worked since. */
-	private final Set<Shard> failedBefore = new HashSet<>();
 
 	private boolean working;
 
@@ -134,9 +134,9 @@ final class FailingShards {
 			.removeIf((shard) -> !failingIds.containsKey(shard) && shard.state != Shard.State.HANDING_OVER);
 		failingIds.keySet().forEach((shard) -> this.failing.putIfAbsent(shard, now));
 		int listed = this.type.shards.stream().mapToInt((shard) -> shard.listed.size()).sum();
-		this.working = (listed > 0) ? 2 * alwaysOn.working() > listed : !this.memory.lasts(now);
+		this.working = (listed > 0) ? 2 * alwaysOn.working() > listed
+				: this.passedOn.values().stream().noneMatch((move) -> remembers(move, now));
 		forget(now);
-		watchArrivals();
 		watchRefuges(candidates, now);
 		this.targets.keySet().removeIf((shard) -> shard.successor == null);
 		for (Shard shard : this.type.shards) {
@@ -145,20 +145,6 @@ final class FailingShards {
 				choose(shard, ids, now);
 			}
 		}
-	}
-
-	/**
-	 * A slow schedule may fail again only after the former host has forgotten the shard.
-	 */
-	private void watchArrivals() {
-		for (NodeId host : this.peers.hosts().all()) {
-			ShardAnnouncement.Listed listed = this.peers.of(host).listed();
-			if (listed != null) {
-				listed.failed().stream().mapToObj(this.type.shards::get).forEach(this.failedBefore::add);
-			}
-		}
-		this.failedBefore.removeIf((shard) -> !shard.isOwned() || (!hasFailedElsewhere(shard)
-				&& shard.listed.values().stream().allMatch((id) -> id.hasSucceeded && id.failures == 0)));
 	}
 
 	private void watchRefuges(List<NodeId> candidates, long now) {
@@ -187,22 +173,26 @@ final class FailingShards {
 	}
 
 	private void forget(long now) {
-		this.passedOn.keySet()
-			.removeIf((shard) -> shard.isOwned() || (!this.memory.lasts(now) && !hasFailedElsewhere(shard)));
+		this.passedOn.entrySet()
+			.removeIf((entry) -> entry.getKey().isOwned()
+					|| (!remembers(entry.getValue(), now) && !hasFailedElsewhere(entry.getKey())));
 		this.passedOn.replaceAll((shard, move) -> {
 			if (move.kind() == Kind.DISTURBING && hasFailedElsewhere(shard)) {
 				this.restraint.start(now);
-				return new PassedOn(move.first(), Kind.FUTILE);
+				return move.as(Kind.FUTILE);
 			}
-			boolean triesAgain = move.kind() == Kind.ALL_FAILING && !this.memory.lasts(now);
-			return triesAgain ? new PassedOn(move.first(), Kind.RETRYABLE) : move;
+			return (move.kind() == Kind.ALL_FAILING && !remembers(move, now)) ? move.as(Kind.RETRYABLE) : move;
 		});
+	}
+
+	private boolean remembers(PassedOn move, long now) {
+		return this.memory.lasts(now) || now < move.until();
 	}
 
 	private void choose(Shard shard, List<ListedId> ids, long now) {
 		boolean disturbs = shard.listed.size() > ids.size()
 				|| !shard.listed.keySet().containsAll(shard.mailboxes.keySet());
-		if (disturbs && (now < this.disturbAt || this.restraint.lasts(now) || this.failedBefore.contains(shard)
+		if (disturbs && (now < this.disturbAt || this.restraint.lasts(now) || hasFailedElsewhere(shard)
 				|| this.targets.values().stream().anyMatch((move) -> move.kind() == Kind.DISTURBING))) {
 			return;
 		}
@@ -215,7 +205,8 @@ final class FailingShards {
 					.map(Map.Entry::getKey)
 					.toList());
 		if (target != null) {
-			this.targets.put(shard, new Move(target, disturbs ? Kind.DISTURBING : Kind.ALL_FAILING));
+			long intervalMs = ids.stream().mapToLong((id) -> id.failureIntervalMs).min().orElseThrow();
+			this.targets.put(shard, new Move(target, disturbs ? Kind.DISTURBING : Kind.ALL_FAILING, intervalMs));
 			if (hasNoIds(target)) {
 				// it has yet to show that anything works there
 				this.refuges.remove(target);
@@ -252,15 +243,26 @@ final class FailingShards {
 			// the next host needs that time to show whether the move has helped
 			this.disturbAt = now + FAILING_MS;
 		}
-		this.passedOn.put(shard, new PassedOn(!isLentByAnother(shard), move.kind()));
+		this.passedOn.put(shard,
+				new PassedOn(!isLentByAnother(shard), move.kind(), now + INTERVALS * move.intervalMs()));
 		return true;
 	}
 
-	private record Move(NodeId target, Kind kind) {
+	private record Move(NodeId target, Kind kind, long intervalMs) {
 	}
 
-	/** A shard that this host has passed on, as the first host or as a later one. */
-	private record PassedOn(boolean first, Kind kind) {
+	/**
+	 * A shard that this host has passed on.
+	 *
+	 * @param first whether no other host has done so before
+	 * @param until when this host may forget it at the earliest
+	 */
+	private record PassedOn(boolean first, Kind kind, long until) {
+
+		PassedOn as(Kind next) {
+			return new PassedOn(this.first, next, this.until);
+		}
+
 	}
 
 	private enum Kind {

@@ -31,6 +31,9 @@ public final class ListedId implements Chore {
 	/** When it has failed last. */
 	long failedAt;
 
+	/** The time between its last two failures. */
+	int failureIntervalMs;
+
 	State state = State.ASLEEP;
 
 	/** The end of its pause. It changes only while the id is in no queue. */
