@@ -28,16 +28,17 @@ class FeatureTests {
 	private static final Map<String, String> OFFERS = Map.ofEntries(Map.entry("bucket4j", ""), Map.entry("cache", ""),
 			Map.entry("discovery", ""), Map.entry("entities", ""), Map.entry("events", ""),
 			Map.entry("integration", ""),
-			Map.entry("jobs", "CronPolicy IntervalPolicy JobCommand JobCommandException JobCommandHandler "
-					+ "JobDefinition JobReports LocalJob OncePolicy ReactiveMethodRunnable Retirement SchedulePolicy "
-					+ "ScheduledCall SingletonJobs SpareThreads SpringCron TriggerPolicy"),
+			Map.entry("jobs",
+					"CronPolicy FailoverPause IntervalPolicy JobCommand JobCommandException JobCommandHandler "
+							+ "JobDefinition JobReports LocalJob OncePolicy ReactiveMethodRunnable Retirement SchedulePolicy "
+							+ "RunRecord ScheduledCall SingletonJobs SpareThreads SpringCron TriggerPolicy"),
 			Map.entry("load", ""),
 			Map.entry("messaging", "AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
 					+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour EncodedPayload GenericTypes "
 					+ "Invocation JsonCodec MessageThreads PayloadHints ReturnTypeAdapter ServiceMethod"),
 			Map.entry("ownership",
 					"CheckpointKeeper DaemonThreads DefaultClusterLocks LockClaim LockName NodeStart "
-							+ "OwnershipRuntime ShardClaim WatchedHold"),
+							+ "OwnershipRuntime ScheduleReader ShardClaim WatchedHold"),
 			Map.entry("ports", ""),
 			Map.entry("report", "Inspection LocalItem RateLimitCheck ReplicaCheck ReplicaWatch"),
 			Map.entry("shedlock", ""), Map.entry("stores", ""),
