@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import javax.sql.DataSource;
+
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.entities.EntityRuntime;
@@ -14,15 +16,16 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.spring.entities.ConnectionPools;
 import io.clusterboot.internal.spring.entities.DefaultClusterEntities;
 import io.clusterboot.internal.spring.entities.EntityGuard;
 import io.clusterboot.internal.spring.entities.EntityNode;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.internal.spring.entities.LocalEntityLifecycle;
-import io.clusterboot.internal.spring.entities.PoolSizes;
 import io.clusterboot.internal.spring.entities.ScheduledRunsLifecycle;
 import io.clusterboot.internal.spring.messaging.JsonCodec;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
+import io.clusterboot.internal.stores.jdbc.DataSources;
 import io.clusterboot.messaging.MessageCodec;
 import io.clusterboot.messaging.MessageObserver;
 import io.clusterboot.settings.ClusterSettings;
@@ -131,12 +134,18 @@ public final class ClusterEntitiesAutoConfiguration {
 		@Bean
 		@Conditional(OnEntityCondition.class)
 		@ConditionalOnMissingBean
-		PoolSizes clusterPoolSizes(ObjectProvider<DataSourcePoolMetadataProvider> providers) {
-			return (dataSource) -> providers.orderedStream()
-				.flatMap((provider) -> Stream.ofNullable(provider.getDataSourcePoolMetadata(dataSource)))
-				.findFirst()
-				.map(DataSourcePoolMetadata::getMax)
-				.orElse(null);
+		ConnectionPools clusterConnectionPools(ObjectProvider<DataSourcePoolMetadataProvider> providers) {
+			return (dataSource) -> {
+				DataSource target = DataSources.targetOf(dataSource);
+				return (target == null) ? null
+						: providers.orderedStream()
+							.flatMap((provider) -> Stream.ofNullable(provider.getDataSourcePoolMetadata(target)))
+							.findFirst()
+							.map(DataSourcePoolMetadata::getMax)
+							.filter((size) -> size > 0)
+							.map((size) -> new ConnectionPools.Pool(target, size))
+							.orElse(null);
+			};
 		}
 
 	}

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionManager;
@@ -44,28 +42,28 @@ final class TransactionalRuns {
 
 	/** Returns null unless the method has a transaction, on a pool of a known size. */
 	static RunRule.@Nullable Limit limitOf(EntityDefinition entity, Method method, ListableBeanFactory beans) {
-		PoolSizes sizes = beans.getBeanProvider(PoolSizes.class).getIfAvailable();
+		ConnectionPools pools = beans.getBeanProvider(ConnectionPools.class).getIfAvailable();
 		TransactionAttribute transaction = beans.getBeanProvider(TransactionAttributeSource.class)
 			.stream()
 			.flatMap((source) -> Stream.ofNullable(source.getTransactionAttribute(method, entity.beanClass())))
 			.findFirst()
 			.orElse(null);
-		if (sizes == null || transaction == null || !BEGINNING.contains(transaction.getPropagationBehavior())) {
+		if (pools == null || transaction == null || !BEGINNING.contains(transaction.getPropagationBehavior())) {
 			return null;
 		}
-		DataSource pool = poolOf(managerOf(transaction, entity, beans));
-		Integer size = (pool != null) ? sizes.of(pool) : null;
-		if (pool == null || size == null || size < 1) {
+		ConnectionPools.Pool pool = (resourceOf(managerOf(transaction, entity, beans)) instanceof DataSource source)
+				? pools.behind(source) : null;
+		if (pool == null) {
 			Loggers.ENTITIES.info(
 					"Runs do not take turns: {}.{}() has a transaction, but the size of its pool is unknown. To limit them, set concurrentRuns in @ClusterEntity",
 					entity.typeName(), method.getName());
 			return null;
 		}
-		int runs = Math.max(1, size * 3 / 4);
+		int runs = Math.max(1, pool.size() * 3 / 4);
 		Loggers.ENTITIES.info(
 				"Runs take turns: {}.{}() has a transaction, and up to {} such runs share the {} connections of its pool. To change that, set concurrentRuns in @ClusterEntity",
-				entity.typeName(), method.getName(), runs, size);
-		return new RunRule.Limit(pool, runs);
+				entity.typeName(), method.getName(), runs, pool.size());
+		return new RunRule.Limit(pool.dataSource(), runs);
 	}
 
 	/** Follows the order of Spring's interceptor, which reports a missing manager. */
@@ -85,14 +83,9 @@ final class TransactionalRuns {
 				? interceptor.getTransactionManager() : beans.getBeanProvider(TransactionManager.class).getIfUnique();
 	}
 
-	/** A data source that routes has many pools. */
-	private static @Nullable DataSource poolOf(@Nullable TransactionManager manager) {
-		Object pool = (JPA_PRESENT && manager instanceof JpaTransactionManager jpa) ? jpa.getDataSource()
+	private static @Nullable Object resourceOf(@Nullable TransactionManager manager) {
+		return (JPA_PRESENT && manager instanceof JpaTransactionManager jpa) ? jpa.getDataSource()
 				: (manager instanceof ResourceTransactionManager resources) ? resources.getResourceFactory() : null;
-		while (pool instanceof DelegatingDataSource wrapper) {
-			pool = wrapper.getTargetDataSource();
-		}
-		return (pool instanceof DataSource source && !(pool instanceof AbstractRoutingDataSource)) ? source : null;
 	}
 
 }
