@@ -30,7 +30,14 @@ sealed interface EntityHostDescriptor {
 		public Answered(String type, String member, int shards, int instances, int queued, long activations,
 				long passivations, long discards, long rejections, long shardsMoved, long shardsLost) {
 			this(type, member, shards, instances, queued, activations, passivations, discards, rejections, shardsMoved,
-					shardsLost, null, null, null, null);
+					shardsLost, null, null, null);
+		}
+
+		public Answered(String type, String member, int shards, int instances, int queued, long activations,
+				long passivations, long discards, long rejections, long shardsMoved, long shardsLost,
+				@Nullable Integer listed, @Nullable Integer failing, @Nullable List<FailingId> failingIds) {
+			this(type, member, shards, instances, queued, activations, passivations, discards, rejections, shardsMoved,
+					shardsLost, listed, failing, failingIds, null);
 		}
 
 		static EntityHostDescriptor of(String member, EntityStatistics type, UnaryOperator<String> mask) {
