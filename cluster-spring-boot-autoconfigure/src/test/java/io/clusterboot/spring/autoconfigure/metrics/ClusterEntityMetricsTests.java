@@ -27,7 +27,7 @@ class ClusterEntityMetricsTests {
 		given(this.entities.typeNames()).willReturn(List.of("Auction", "Room"));
 		new ClusterEntityMetrics(this.entities).bindTo(this.registry);
 		given(this.entities.statistics())
-			.willReturn(List.of(new EntityStatistics("Room", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, null, null)));
+			.willReturn(List.of(new EntityStatistics("Room", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, null)));
 		assertThat(values("Auction").values()).hasSize(10).containsOnly(0.0);
 		assertThat(values("Room"))
 			.isEqualTo(Map.of("clusterboot.entity.shards GAUGE", 1.0, "clusterboot.entity.instances GAUGE", 2.0,
@@ -44,7 +44,7 @@ class ClusterEntityMetricsTests {
 		new ClusterEntityMetrics(this.entities).bindTo(this.registry);
 		assertThat(values("Device").values()).hasSize(12).containsOnly(0.0);
 		given(this.entities.statistics()).willReturn(List.of(new EntityStatistics("Device", 1, 2, 3, 4, 5, 6, 7, 8, 9,
-				10, new EntityStatistics.Listed(12, 11, List.of()), null)));
+				10, new EntityStatistics.Listed(12, 11, List.of()))));
 		assertThat(values("Device")).containsEntry("clusterboot.entity.listed GAUGE", 12.0)
 			.containsEntry("clusterboot.entity.failing GAUGE", 11.0);
 	}

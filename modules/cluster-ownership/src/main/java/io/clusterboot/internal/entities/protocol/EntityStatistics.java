@@ -28,6 +28,14 @@ public record EntityStatistics(String type, int shards, int entities, int queued
 
 	private static final int MAX_CAUSE_LENGTH = 200;
 
+	/** Creates the statistics of a type without a schedule. */
+	public EntityStatistics(String type, int shards, int entities, int queued, long activations, long passivations,
+			long discards, long rejections, long shardsMoved, long shardsLost, long timersDropped,
+			@Nullable Listed listed) {
+		this(type, shards, entities, queued, activations, passivations, discards, rejections, shardsMoved, shardsLost,
+				timersDropped, listed, null);
+	}
+
 	/** Returns the type and the start of the message of a failure. */
 	static String causeOf(Reply failure) {
 		String cause = (failure instanceof Reply.Failure thrown) ? thrown.type() + ": " + thrown.message()
