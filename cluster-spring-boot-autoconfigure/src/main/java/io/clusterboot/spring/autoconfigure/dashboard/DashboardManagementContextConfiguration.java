@@ -66,7 +66,8 @@ class DashboardManagementContextConfiguration {
 		return () -> {
 			if (endpoint.getIfAvailable() == null) {
 				Loggers.MEMBERSHIP.warn("The dashboard is not available, because the endpoint is not exposed. "
-						+ "Add cluster to management.endpoints.web.exposure.include");
+						+ "Add cluster to management.endpoints.web.exposure.include, "
+						+ "and do not set management.endpoint.cluster.access to none");
 			}
 		};
 	}

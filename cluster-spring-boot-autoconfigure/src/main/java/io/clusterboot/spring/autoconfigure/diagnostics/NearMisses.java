@@ -76,7 +76,7 @@ final class NearMisses {
 		String name = binder.bind("clusterboot.name", String.class).orElse("");
 		if (!name.equals(name.strip())) {
 			Loggers.MEMBERSHIP.warn("clusterboot.name '{}' begins or ends with a space. This node joins only nodes "
-					+ "whose name has the same spaces", name);
+					+ "whose name has the same spaces. To remove them, stop all nodes first", name);
 		}
 	}
 

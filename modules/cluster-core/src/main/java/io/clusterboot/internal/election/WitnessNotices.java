@@ -15,15 +15,19 @@ public final class WitnessNotices {
 			+ "have the same secret or trust each other's certificates";
 
 	static final String ELSEWHERE_WITH_SEED_NODES = "The witness votes for another group. "
-			+ "This group has no leader until the witness votes for it or the missing seed nodes are back";
+			+ "This group has no leader until the witness votes for it or the missing seed nodes are back. "
+			+ "Start them, or restore the network to them";
 
 	static final String BACK = "The witness answers again";
 
 	static final String OFFERED = "This node offers its lease at the witness to other members, because most of them "
-			+ "do not answer. It stays the leader unless one of them takes the lease";
+			+ "do not answer. It stays the leader unless one of them takes the lease. "
+			+ "Check whether they have crashed, are cut off or are paused. If such pauses are normal, "
+			+ "raise clusterboot.timeout-factor on all nodes";
 
 	static final String REFUSED = "This node no longer holds the lease at the witness: the lease has another "
-			+ "holder, or was deleted";
+			+ "holder, or was deleted. Jobs and locks wait until there is a leader. "
+			+ "If none follows within seconds, check the witness and the network";
 
 	private WitnessNotices() {
 	}
@@ -44,7 +48,8 @@ public final class WitnessNotices {
 		return "This node no longer holds the lease at the witness: it was not renewed in time"
 				+ (silentDeputies.isEmpty() ? ""
 						: ", and the deputies " + silentDeputies + " have not confirmed this leader")
-				+ ". Jobs and locks wait until a member takes the lease";
+				+ ". Jobs and locks wait until a member takes the lease. If none does within seconds, check the witness "
+				+ "and the network. If long pauses are normal here, raise clusterboot.timeout-factor on all nodes";
 	}
 
 	static String silent(LeaseResult.Failed failure) {
@@ -60,7 +65,8 @@ public final class WitnessNotices {
 
 	static String bridged(LeaseResult.Failed failure, long millis, boolean hasDeputies) {
 		return "The leader cannot renew its lease at the witness: " + failure.reason() + ". It continues for up to "
-				+ millis / 1000 + (hasDeputies ? " s, unless one of its deputies fails" : " s");
+				+ millis / 1000 + (hasDeputies ? " s, unless one of its deputies fails" : " s")
+				+ ". Then jobs and locks stop. Restore the witness, and stop no member meanwhile";
 	}
 
 	static String abandoned(DeputyLeaseStore.Reading reading) {

@@ -117,12 +117,23 @@ final class LongWork {
 		if (stage != Stage.LOST) {
 			work.onReported(place);
 			this.notices.log((stage == Stage.STUCK) ? Level.ERROR : Level.WARN, "ownership.long-work",
-					stage.name() + (this.lines++ % MAX_REPORTS), finding.toProblem().message(), stack);
+					stage.name() + (this.lines++ % MAX_REPORTS), finding.toProblem().message() + advice(stage), stack);
 		}
 		if (stage == Stage.OVERDUE) {
 			work.interrupt();
 		}
 		return finding;
+	}
+
+	/** Returns the end of a log line. A problem of the node stays short without it. */
+	private static String advice(Stage stage) {
+		return switch (stage) {
+			case SLOW, LOST -> ". Other work may wait for it. If that duration is normal, raise "
+					+ "clusterboot.watchdog.warn-after, and for an entity also clusterboot.entities.timeout";
+			case OVERDUE -> ", and may be half done. If that duration is normal, raise its longest time, "
+					+ "such as maxRunTime of @OnOneMember or clusterboot.watchdog.max-run-time";
+			case STUCK -> ", and give each query and each future in that code a timeout";
+		};
 	}
 
 	private enum Stage {

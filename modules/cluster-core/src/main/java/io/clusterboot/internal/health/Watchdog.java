@@ -145,7 +145,8 @@ public final class Watchdog implements AutoCloseable {
 				Throwable previous = failure;
 				failure = null;
 				if (previous != null) {
-					this.notices.log(Level.ERROR, "membership.watchdog-failed", "", "A check of the watchdog failed",
+					this.notices.log(Level.ERROR, "membership.watchdog-failed", "", "A check of the watchdog failed. "
+							+ "The checks continue. Report a bug unless the heap was full",
 							previous);
 				}
 				check(last);

@@ -365,9 +365,11 @@ final class ClusterMerger {
 			String next = merges ? (yields ? "This cluster joins it" : "It joins this cluster")
 					: "Check clusterboot.seed-nodes";
 			boolean usual = merges && !(own.established() && other.established());
+			String advice = (merges && !usual) ? ". Each may have run the same jobs. If they belong apart, as staging "
+					+ "and production do, give one of them another clusterboot.name and secret at once" : "";
 			this.membership.notice(usual ? Output.Severity.INFO : Output.Severity.WARN, "foreign-cluster",
 					"Found another cluster named '" + this.membership.settings.name() + "' at " + contact + ": id " + id
-							+ ", " + other.size() + " members. " + next);
+							+ ", " + other.size() + " members. " + next + advice);
 		}
 		if (merges && yields) {
 			this.decisions.dissolve(id, contact);

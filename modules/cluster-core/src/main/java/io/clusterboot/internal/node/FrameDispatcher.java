@@ -253,7 +253,8 @@ final class FrameDispatcher implements Frame.Visitor<Link> {
 		}
 		if (reason == Disconnect.SECURITY || reason == Disconnect.PROTOCOL) {
 			this.membership.notice(Output.Severity.WARN, "link",
-					"Connection to " + link.peer.address() + " failed: " + detail + ". Retrying");
+					"Connection to " + link.peer.address() + " failed: " + detail + ". Retrying. "
+							+ "If this repeats, compare the TLS settings and the releases of the two nodes");
 		}
 		this.links.retry(link, reason, wasOpen, now);
 		if (wasOpen) {

@@ -150,7 +150,8 @@ public final class ApplicationListeners {
 			if (this.thread.isAlive()) {
 				this.notices.warn("membership.listener-abandoned",
 						"The node stops without its listeners: " + describeCurrent()
-								+ " is still busy at the end of the shutdown. Listeners may miss the last events");
+								+ " is still busy at the end of the shutdown. Listeners may miss the last events. "
+								+ "Shorten its work, or raise clusterboot.leave-timeout");
 			}
 		}
 	}
@@ -169,7 +170,8 @@ public final class ApplicationListeners {
 				deliver(next);
 			}
 			catch (Throwable ex) {
-				Loggers.MEMBERSHIP.error("A task of the event thread failed", ex);
+				Loggers.MEMBERSHIP.error("A task of the event thread failed. The thread continues. "
+						+ "Report a bug, and restart the application if this repeats", ex);
 			}
 		}
 	}

@@ -30,6 +30,9 @@ import org.slf4j.event.Level;
  */
 final class MembershipLog implements Consumer<ClusterEvent> {
 
+	private static final String SILENT_MEMBER = "If this repeats, check the network, and the processor limit and the "
+			+ "garbage collection of that member";
+
 	private final Logger logger;
 
 	private final Lateness lateness;
@@ -104,7 +107,8 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 		else if (event instanceof MemberUnreachableEvent change) {
 			this.logger.warn("{} is unreachable: {}, reported by {}{}", change.member().id(),
 					change.unreachability().evidence(), change.unreachability().observedBy(),
-					(change.unreachability().evidence() == Evidence.CRASHED) ? "" : ownDelay());
+					(change.unreachability().evidence() == Evidence.CRASHED) ? ""
+							: ". " + this.lateness.explainOr(SILENT_MEMBER));
 		}
 		else if (event instanceof MemberReachableEvent change) {
 			this.logger.info("{} is reachable again", change.member().id());

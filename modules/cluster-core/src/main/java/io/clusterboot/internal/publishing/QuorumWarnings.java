@@ -29,7 +29,8 @@ public final class QuorumWarnings {
 		List<NodeAddress> seeds = settings.seedNodes().stream().distinct().toList();
 		if (quorum.keysAfterExpiry()) {
 			logger.warn("clusterboot.quorum.keys-after-expiry is true: if the network is cut until votes expire, each "
-					+ "side runs each job and grants each lock, and fencing tokens do not protect the majority");
+					+ "side runs each job and grants each lock, and fencing tokens do not protect the majority. "
+					+ "Remove the property, unless work that runs twice does less harm than work that waits");
 		}
 		else if (dependsOnOneSeedNode(seeds, quorum.mode())) {
 			logger.atLevel(usesKeys ? Level.WARN : Level.INFO)

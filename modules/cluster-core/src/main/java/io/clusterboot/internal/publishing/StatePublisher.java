@@ -281,7 +281,8 @@ public final class StatePublisher implements Executor {
 		}
 		catch (InterruptedException ex) {
 			// Only an application that interrupts unknown threads does this.
-			Loggers.MEMBERSHIP.warn("The event thread was interrupted. Listeners receive no further cluster events");
+			Loggers.MEMBERSHIP.warn("The event thread was interrupted. Listeners receive no further cluster events. "
+					+ "Restart the application, and look for code that interrupts threads that it has not started");
 		}
 		finally {
 			this.listeners.end();
@@ -293,7 +294,8 @@ public final class StatePublisher implements Executor {
 			task.run();
 		}
 		catch (Throwable ex) {
-			Loggers.MEMBERSHIP.error("A task of the event thread failed", ex);
+			Loggers.MEMBERSHIP.error("A task of the event thread failed. The thread continues. "
+					+ "Report a bug, and restart the application if this repeats", ex);
 		}
 	}
 

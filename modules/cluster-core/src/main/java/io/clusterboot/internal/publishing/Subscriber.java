@@ -32,7 +32,8 @@ final class Subscriber {
 			this.listener.accept(event);
 		}
 		catch (Throwable ex) {
-			Loggers.MEMBERSHIP.warn("A listener failed on {}", event.getClass().getSimpleName(), ex);
+			Loggers.MEMBERSHIP.warn("A listener failed on {}. It does not receive that event again. "
+					+ "Other listeners are not affected", event.getClass().getSimpleName(), ex);
 		}
 	}
 

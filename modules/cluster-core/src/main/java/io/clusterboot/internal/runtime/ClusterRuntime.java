@@ -623,7 +623,8 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		this.authority.end();
 		this.contactPoints.stop();
 		String message = "the node stopped after an internal error: " + failure;
-		Loggers.MEMBERSHIP.error("The cluster membership has failed: {}. Restart the application to rejoin", message,
+		Loggers.MEMBERSHIP.error("The cluster membership has failed: {}. Restart the application to rejoin, and "
+				+ "report a bug unless the heap was full", message,
 				failure);
 		this.transport.close();
 		this.publisher.publishTermination(new Output.Terminated(Output.Cause.FAILED, message, PreviousIncarnation.NONE),

@@ -226,7 +226,8 @@ public final class ContactPointLookup {
 		// a node that is not a member reports the problems as the reason
 		if (member && !problems.isEmpty() && !this.timer.isShutdown()) {
 			this.notices.warn("network.contact-points", "The lookup of contact points failed: "
-					+ String.join("; ", problems) + ". New nodes may not find the cluster");
+					+ String.join("; ", problems) + ". New nodes may not find the cluster. "
+					+ "Restore that source or, if it works, check clusterboot.contact-points and the permissions");
 		}
 		if (!state.isPrimary() || !this.registered || !problems.isEmpty()) {
 			return INTERVAL_MS;
@@ -267,7 +268,8 @@ public final class ContactPointLookup {
 		}
 		else if (this.registered && !this.timer.isShutdown()) {
 			Loggers.MEMBERSHIP.warn(
-					"This node cannot prove which database it uses: {}. Meanwhile, it meets only nodes that it knows, or that cannot either",
+					"This node cannot prove which database it uses: {}. Meanwhile, it meets only nodes that it knows, or that cannot either. "
+							+ "Check the database and its table clusterboot_node",
 					problem(database, failure));
 		}
 		this.registered = false;

@@ -307,7 +307,9 @@ final class UnverifiedConnections {
 				checkLater(context, left);
 			}
 			else {
-				close(context, withLateness("it opened no stream within " + this.waitedMs + " ms"));
+				String advice = "If it is a node of this cluster, check its processor limit and its garbage collection";
+				close(context,
+						"it opened no stream within " + this.waitedMs + " ms. " + timing().lateness().explainOr(advice));
 			}
 		}
 

@@ -258,7 +258,8 @@ public final class ApplicationExecutors {
 						&& !((SchedulerFactoryBean) bean).getScheduler().getCurrentlyExecutingJobs().isEmpty();
 			}
 			catch (SchedulerException ex) {
-				Loggers.MEMBERSHIP.warn("Not waiting for the jobs of Quartz: its scheduler has failed", ex);
+				Loggers.MEMBERSHIP.warn("Not waiting for the jobs of Quartz: its scheduler has failed. "
+						+ "They may get no lock of the cluster, so check whether they have completed", ex);
 				return false;
 			}
 		}

@@ -67,7 +67,8 @@ public final class ClusterEventListenerFactory implements EventListenerFactory, 
 				ListenerCalls.runAs(this.name, () -> super.processEvent(event));
 			}
 			catch (Exception ex) {
-				Loggers.MEMBERSHIP.error("Listener {} failed on {}", getTargetMethod(), event, ex);
+				Loggers.MEMBERSHIP.error("Listener {} failed on {}. It does not receive that event again. "
+						+ "Other listeners are not affected", getTargetMethod(), event, ex);
 			}
 		}
 

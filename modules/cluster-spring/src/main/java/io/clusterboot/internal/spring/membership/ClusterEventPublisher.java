@@ -64,7 +64,8 @@ public final class ClusterEventPublisher {
 			this.publisher.publishEvent(event);
 		}
 		catch (Exception ex) {
-			Loggers.MEMBERSHIP.error("A listener failed on {}", event.getClass().getSimpleName(), ex);
+			Loggers.MEMBERSHIP.error("A listener failed on {}. Spring may have skipped the remaining listeners "
+					+ "for that event. Later events arrive as usual", event.getClass().getSimpleName(), ex);
 		}
 	}
 

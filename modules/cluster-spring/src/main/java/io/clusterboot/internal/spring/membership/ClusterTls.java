@@ -73,7 +73,8 @@ public final class ClusterTls {
 			}
 			catch (RuntimeException ex) {
 				Loggers.NETWORK.error(
-						"The update of the SSL bundle '{}' is invalid. The cluster continues to use the previous certificates",
+						"The update of the SSL bundle '{}' is invalid. The cluster continues to use the previous certificates. "
+								+ "Correct the files before those expire or the application restarts",
 						this.name, ex);
 			}
 		});

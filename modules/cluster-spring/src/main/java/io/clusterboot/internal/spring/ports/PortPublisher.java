@@ -88,7 +88,7 @@ public final class PortPublisher {
 			// the next incarnation publishes the port
 			if (failure != null && !(failure instanceof NotMemberException)) {
 				Loggers.MEMBERSHIP.warn("Could not publish the metadata {}={}. Other members do not have the "
-						+ "current port of this server", this.key, port, failure);
+						+ "current port of this server. Correct the cause, and restart the application", this.key, port, failure);
 			}
 		});
 	}

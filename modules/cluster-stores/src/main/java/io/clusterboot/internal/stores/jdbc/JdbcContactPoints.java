@@ -183,7 +183,8 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 				if (!this.warnedOfUnreadableRow.getAndSet(true)) {
 					Loggers.NETWORK.warn(
 							"Ignoring rows of clusterboot_node that this version cannot read, such as "
-									+ "'{}' with format {}. It reads addresses (host:port) with format {}",
+									+ "'{}' with format {}. It reads addresses (host:port) with format {}. "
+									+ "Finish the update of Cluster Boot if one is in progress, or else delete these rows",
 							row.address(), row.format(), NodeTable.FORMAT);
 				}
 			}
@@ -239,7 +240,8 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 		catch (RuntimeException ex) {
 			this.notices.warn("network.rows-not-deleted",
 					"Rows of stopped nodes cannot be deleted from clusterboot_node: " + Connections.reason(ex)
-							+ ". They expire nevertheless");
+							+ ". They expire nevertheless. Unless the database was away, "
+							+ "grant its user DELETE on that table");
 		}
 	}
 

@@ -55,7 +55,9 @@ public final class KubernetesLeaseStore extends AbstractLeaseStore {
 			read(name);
 		}
 		catch (RuntimeException ex) {
-			Loggers.MEMBERSHIP.warn("The witness in Kubernetes does not work: {}. The cluster may have no leader",
+			Loggers.MEMBERSHIP.warn("The witness in Kubernetes does not work: {}. The cluster may have no leader. "
+					+ "Check that the API is reachable, and that the service account may create, get and patch "
+					+ "leases in coordination.k8s.io",
 					ex.getMessage());
 		}
 	}
