@@ -20,6 +20,12 @@ import java.lang.annotation.Target;
  * </ul>
  * If {@link OnOneMember @OnOneMember} applies to the same method or class, the
  * application does not start.
+ * <p>
+ * The report names the task of a configurer {@code task:<class>}, after the class that
+ * has its code. All lambdas in one class share that id, so give each task a class of its
+ * own to treat them differently. If a task has its own {@code toString}, the first word
+ * of that text is its id, as in {@code task:Export}. This annotation does not remove such
+ * a task from the report, so add its id to {@code clusterboot.replica-report.accepted}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

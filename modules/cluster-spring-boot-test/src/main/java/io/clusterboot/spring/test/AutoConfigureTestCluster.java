@@ -14,7 +14,8 @@ import java.lang.annotation.Target;
  *
  * <p>
  * One member is the application context of the test itself. Before each test method, all
- * members run again and are UP, and their entities are passivated.
+ * members run again and are UP, their shared rate limits are reset, and their entities
+ * are passivated. Entities that are always on start again 1 s later.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

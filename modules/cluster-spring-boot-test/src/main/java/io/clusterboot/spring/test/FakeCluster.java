@@ -42,6 +42,11 @@ import org.jspecify.annotations.Nullable;
  *
  * At first, this node is the only member and the leader. Thread-safe, as an application
  * with topics changes its metadata in the background.
+ * <p>
+ * As a bean, it replaces the real cluster, and {@code @EventListener} methods receive its
+ * events. {@code @OnOneMember} then has no effect, so its methods run as plain Spring
+ * would run them. Cluster-wide events and messages on topics reach only the application
+ * context of the test.
  */
 public final class FakeCluster implements Cluster {
 

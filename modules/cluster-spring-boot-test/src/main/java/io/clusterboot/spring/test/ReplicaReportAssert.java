@@ -9,6 +9,11 @@ import org.springframework.context.ApplicationContext;
 /**
  * AssertJ assertions about the replica report of an application, which names what each
  * replica has or does separately. One member is enough.
+ * <p>
+ * The report uses the configuration of the test. If an {@code application.yml} among the
+ * test resources replaces that of the application, repeat there the properties that
+ * remove items, such as {@code clusterboot.cache.names} and
+ * {@code clusterboot.replica-report.accepted}.
  */
 public final class ReplicaReportAssert extends AbstractAssert<ReplicaReportAssert, ApplicationContext> {
 

@@ -135,7 +135,11 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	/**
 	 * Ends a member as if its process had crashed: it does not leave the cluster, and its
 	 * port refuses connections. Its jobs and the threads that hold its locks are
-	 * interrupted, and its beans are then closed.
+	 * interrupted, and its beans are then closed. The {@code passivate} method of its
+	 * entities does not run.
+	 * <p>
+	 * The others notice the crash at once. If the member uses topics, as cluster-wide
+	 * events and cache evictions do, their listeners get a {@code TopicGapEvent}.
 	 * @param member any member but that of the test
 	 */
 	public void crash(TestMember member) {
@@ -186,7 +190,7 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	/**
 	 * Freezes a member, like a long garbage collection or a suspended virtual machine: it
 	 * neither sends nor receives, and still considers itself a member. Its beans continue
-	 * to run.
+	 * to run. The others notice the pause only after several seconds.
 	 * @param member any running member
 	 */
 	public void pause(TestMember member) {
@@ -209,7 +213,7 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 
 	/**
 	 * Cuts the network between some members and all others. Replaces an earlier
-	 * partition.
+	 * partition. The members notice the cut only after several seconds.
 	 * @param members the members of one side
 	 */
 	public void partition(TestMember... members) {
@@ -224,7 +228,8 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	/**
 	 * Waits until all running members are UP, have a leader, vote and agree on that.
 	 * Their subscriptions to topics and events are then ready. Paused members do not
-	 * count.
+	 * count. During a partition, this method fails, so call
+	 * {@link #awaitUp(TestMember...)} with the members of the larger side instead.
 	 * @throws AssertionError if that takes longer than a minute
 	 */
 	public void awaitUp() {
