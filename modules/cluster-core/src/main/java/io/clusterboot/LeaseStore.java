@@ -12,6 +12,11 @@ import java.util.OptionalLong;
  * a seed node is missing or if there are no seed nodes. It renews the lease every few
  * seconds and releases it when it no longer needs it.
  * <p>
+ * Without seed nodes, implement {@link DeputyLeaseStore} instead. With only this
+ * interface, a failure of the leader interrupts the work on all members, and so does an
+ * outage of the store of more than 10 s. {@code clusterboot.timeout-factor} then does not
+ * let work outlast longer pauses.
+ * <p>
  * Both methods may block. The thread is interrupted if the answer takes too long. An
  * exception means that the outcome is unknown.
  */

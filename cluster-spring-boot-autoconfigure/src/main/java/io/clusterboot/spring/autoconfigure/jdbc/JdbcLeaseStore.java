@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
  * Each statement is a conditional write that the database commits immediately, so a node
  * that is paused never holds a lock that blocks others. Leases expire by the clock of the
  * database. For a HikariCP pool, the store keeps one connection outside the pool.
+ * <p>
+ * With {@code clusterboot.quorum.mode=witness}, you need not create this store. One that
+ * you create ignores {@code clusterboot.jdbc.schema} and
+ * {@code clusterboot.jdbc.initialize-schema}, and the nodes do not check that their
+ * stores share a database. To give the witness its own {@code DataSource}, declare a bean
+ * with {@link WitnessDataSource} instead.
  */
 public final class JdbcLeaseStore implements DeputyLeaseStore, AutoCloseable {
 
