@@ -1,7 +1,12 @@
 package io.clusterboot.topics;
 
 /**
- * Provides the topics of the cluster. Safe for use by many threads.
+ * Provides the topics of the cluster. Inject it as a bean, or call {@code node.topics()}
+ * without Spring. Safe for use by many threads.
+ * <p>
+ * In a Spring application, the usual way to reach all members is an event with
+ * {@code @ClusterWide}. Use a topic if subscribers come and go while the application
+ * runs, or if a slow listener must not delay your other events.
  */
 public interface ClusterTopics {
 

@@ -7,6 +7,12 @@ import io.clusterboot.messaging.UndeliveredException;
  * subscription is {@linkplain TopicSubscription#ready() ready}, it receives the messages
  * of each publishing member once and in order, or it is {@linkplain TopicListener#onGap
  * notified of a gap}. Safe for use by many threads.
+ * <p>
+ * As with {@code @ClusterWide} events, the publisher warns if a value would arrive
+ * changed by its conversion to JSON. If the receiver does not know the class of a
+ * message, or its version of the class needs data that the message lacks, its listeners
+ * are notified of a gap. In a native image, add {@code @RegisterReflectionForBinding} for
+ * the class.
  *
  * @param <T> the type of the messages
  */
@@ -17,7 +23,8 @@ public interface Topic<T> {
 
 	/**
 	 * Publishes a message, without waiting for its subscribers. Only if they are far
-	 * behind, this method waits for up to a second.
+	 * behind, this method waits for up to a second. The message is sent at once, even
+	 * inside a transaction.
 	 * @param message the message; must not be changed during the call
 	 * @throws UndeliveredException if the message cannot be encoded or is too large, or
 	 * if this node is leaving its cluster. No subscriber then receives it

@@ -6,6 +6,17 @@ import java.time.Duration;
  * A lock that a thread has acquired. If the leader of the cluster has not answered for 6
  * s, the lock is lost, and the thread is interrupted. An {@link AsyncClusterLock} belongs
  * to its handle instead.
+ * <p>
+ * A transaction of Spring rolls back with a
+ * {@link java.util.ConcurrentModificationException} if a lock that was closed in it is
+ * lost before the commit begins. If the leader is not answering, the commit first waits
+ * up to 3.5 s to learn whether the lock is still held.
+ * <p>
+ * The same applies to a lock of {@code acquire}, {@code tryAcquire} or the
+ * {@code LockRegistry} that is still open at the commit, unless
+ * {@code clusterboot.locks.check-open-locks} is false. But a transaction that begins
+ * after the loss has interrupted the thread, or after {@link #isHeld} has returned false,
+ * commits, so that you can record the failure.
  */
 public interface ClusterLock extends AutoCloseable {
 
@@ -41,13 +52,22 @@ public interface ClusterLock extends AutoCloseable {
 	/**
 	 * Releases the lock. Does nothing if it was released before. Close a lost lock too,
 	 * because the leader may wait for that. Once the thread that acquired the lock has
-	 * ended, any thread can close it. In a transaction of Spring, the lock of a thread
-	 * stays until that transaction ends.
+	 * ended, any thread can close it. Until then, another thread gets an
+	 * {@link IllegalMonitorStateException}, and the lock stays held.
+	 * <p>
+	 * In a transaction of Spring that is not read-only, the lock of a thread stays until
+	 * that transaction ends. With {@code REQUIRES_NEW}, that is the inner transaction,
+	 * unless you have closed the same lock in the outer one too. Meanwhile, the same
+	 * thread can acquire the lock again without waiting, and gets the same token. A
+	 * shutdown of the member waits for the transaction.
 	 */
 	@Override
 	void close();
 
-	/** Closes the lock without leaving it to the current transaction. */
+	/**
+	 * Closes the lock without leaving it to the current transaction. Do this only if the
+	 * lock does not guard what the transaction writes.
+	 */
 	default void closeNow() {
 		close();
 	}

@@ -14,13 +14,59 @@ import org.jspecify.annotations.Nullable;
  * crashes or can no longer be reached. Holders get a lock in the order in which they
  * asked for it.
  * <p>
+ * To run a scheduled method or a bean on one member, use {@code @OnOneMember} instead.
+ * <h2>Timeouts</h2>
+ * <p>
  * The timeout of an attempt is the time that it waits for another holder. However short
- * it is, the attempt waits up to 1 s for the answer of the leader. While a Spring Boot
- * application starts, it waits up to 15 s for the first leader. In the primary group, the
- * higher of {@code clusterboot.timeout-factor} and
- * {@code clusterboot.former-timeout-factor} multiplies that time. An attempt that cannot
- * succeed in its time, because the lease of a former leader lasts longer, ends after 0.1
- * s.
+ * it is, the attempt waits up to 1 s for the answer of the leader.
+ * <p>
+ * If one member has released a lock, an attempt that begins afterwards finds the lock
+ * free on any member, even with {@link Duration#ZERO}. The exception is a releasing
+ * member that does not answer the leader within 0.5 s, as in a pause. Use a timeout of a
+ * few seconds where that matters.
+ * <p>
+ * The log has at most one line in 10 s for each cause of failed attempts, so do not count
+ * failures from the log. An attempt that merely finds the lock held is logged only at the
+ * level DEBUG.
+ * <h2>During the start</h2>
+ * <p>
+ * While a Spring Boot application starts, attempts wait for the first leader even beyond
+ * their timeouts, for up to 15 s in all. In the primary group, the higher of
+ * {@code clusterboot.timeout-factor} and {@code clusterboot.former-timeout-factor}
+ * multiplies that time. This extra wait ends once a leader has answered any attempt, or
+ * the synchronous listeners of the {@code ApplicationReadyEvent} have returned.
+ * <p>
+ * An attempt that has waited beyond its timeout gets a lock only if the lock was free for
+ * the whole wait, so that it does not repeat finished work. The leader cannot know that
+ * if it has changed meanwhile, or if more than 10,000 different locks were released. The
+ * attempt then fails with the reason {@code NO_LEADER}, although the lock may be free. A
+ * long timeout, such as 90 s, avoids that.
+ * <h2>After a start of all members</h2>
+ * <p>
+ * An attempt that cannot succeed in its time, because the lease of a former leader lasts
+ * longer, ends after 0.1 s with the reason {@code NO_LEADER}. Without seed nodes, the
+ * members know 3 to 6 s after their start how long they have to wait after a crash. The
+ * wait ends early if the former leader returns, or with {@code clusterctl take-over}.
+ * <p>
+ * With or without seed nodes, the first leader may grant no lock for 8 s, in case an old
+ * holder still works. An attempt whose timeout would end before then fails early too. If
+ * only the leader of a running cluster has failed, an attempt waits for its whole
+ * timeout, because locks may be available again at any moment.
+ * <h2>Names</h2>
+ * <p>
+ * A name that is blank or has more than 255 characters causes an
+ * {@link IllegalArgumentException}. The cluster's {@code LockRegistry} for Spring
+ * Integration accepts both, and its {@code LockProvider} for ShedLock accepts longer
+ * names. In the log and the endpoint, a longer name appears as its first 255 characters,
+ * {@code #} and the SHA-256 hash of the name in UTF-16BE.
+ * <h2>Without a cluster</h2>
+ * <p>
+ * With {@code clusterboot.enabled=false}, this bean excludes only the threads of its own
+ * application, and warns of that at its first use. It then does not exist if you declare
+ * a bean of this type, or if your beans inject it only as an optional dependency, such as
+ * an {@code ObjectProvider}. To remove it in any case, add
+ * {@code io.clusterboot.spring.autoconfigure.ownership.ClusterLocalAutoConfiguration} to
+ * {@code spring.autoconfigure.exclude}.
  */
 public interface ClusterLocks {
 
@@ -55,7 +101,12 @@ public interface ClusterLocks {
 	 * <p>
 	 * If you cancel the future or complete it yourself, the attempt ends and holds
 	 * nothing. Once the future has a lock, it can no longer be cancelled, and you must
-	 * close the lock. {@link #withLock} does that in all cases.
+	 * close the lock. Prefer {@link #withLock}, which does that in all cases. On a
+	 * cancellation, Reactor and coroutines can drop the lock unclosed, and it then stays
+	 * held until the garbage collector finds it.
+	 * <p>
+	 * A transaction around this call does not keep the lock until its commit. The log
+	 * warns of that for a blocking transaction, but not for a reactive one.
 	 * @param name the name, up to 255 characters
 	 * @param timeout how long to wait; {@link Duration#ZERO} to try only once
 	 * @return completes on a thread that may block, with the lock or with a

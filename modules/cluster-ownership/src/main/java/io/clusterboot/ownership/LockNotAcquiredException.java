@@ -54,6 +54,17 @@ public final class LockNotAcquiredException extends ClusterException {
 		/**
 		 * This member holds or waits for as many locks as it can. It keeps them, and gets
 		 * further ones when it has released some.
+		 * <p>
+		 * The limit is 25,000 locks, plus 100,000 closed ones that transactions keep.
+		 * Each type of entities takes up to 256 of these, one for each shard that the
+		 * member runs. Commit a larger batch in steps. If its locks do not guard its
+		 * rows, use {@link ClusterLock#closeNow} or
+		 * {@code clusterboot.locks.transaction-aware=false}.
+		 * <p>
+		 * The locks of a member must also fit into 32 times
+		 * {@code clusterboot.messaging.max-payload-size}, and each takes 48 bytes plus
+		 * its name in UTF-8. If you have lowered that size, raise it or shorten the
+		 * names.
 		 */
 		TOO_MANY
 

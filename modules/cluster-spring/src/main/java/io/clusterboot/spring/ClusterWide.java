@@ -28,8 +28,97 @@ import org.springframework.context.ApplicationEvent;
  * receives the events of this member once and in order, or a {@link TopicGapEvent}.
  * <p>
  * The annotation also applies to the subtypes of the annotated type. The simple name of
- * the class, or its {@link MessageName}, must be unique among the events. The class must
- * not extend {@link ApplicationEvent} or have type parameters.
+ * the class, or its {@link MessageName}, must be unique among the events, also among
+ * those of other applications in the cluster. The class must not extend
+ * {@link ApplicationEvent}, have type parameters, or be an inner class that is not
+ * static.
+ * <h2>Which types a member receives</h2>
+ * <p>
+ * A member can receive only the event classes that it has found at its start. It finds
+ * the classes that its listeners name, the permitted subtypes of these if they are
+ * sealed, and the annotated types in the packages of your application. Add the package of
+ * a library with {@code @AutoConfigurationPackage}.
+ * <p>
+ * After ahead-of-time processing, a member searches your packages only if it has a
+ * listener for such events at its start. Declare these listeners in beans, because one
+ * that you add while the application runs can miss its events.
+ * <p>
+ * A member skips an event of a class that it does not know, and reports a gap. It reports
+ * none if the publisher did not find the class at its own start either, or if the
+ * receiver has no listener for any such event. Nor does it report one if the publisher
+ * has another {@code spring.application.name}. So give each application in a cluster its
+ * own name, and the events of one do not make the others reload their state.
+ * <h2>Transactions</h2>
+ * <ul>
+ * <li>If an event is too large or cannot be converted to JSON, {@code publishEvent}
+ * throws an {@code UndeliveredException} at once, so your transaction rolls back. If you
+ * catch that exception and commit, or if an {@code ErrorHandler} of the multicaster
+ * catches it, the other members get a gap instead of the event.</li>
+ * <li>If a listener that runs after a commit or a rollback calls a {@code @Transactional}
+ * method, give that method the propagation {@code REQUIRES_NEW}. Otherwise it joins the
+ * transaction that has already ended, and the other members get a gap instead of the
+ * events that it publishes.</li>
+ * <li>In a reactive transaction that is read-only, a plain {@code publishEvent} sends at
+ * once, unless {@code clusterboot.transactions.reactor-hook} is true.</li>
+ * <li>If a reactive transaction with the propagation {@code NESTED} rolls back and its
+ * outer transaction commits, the events of both are sent, because Spring does not report
+ * the nested rollback. Publish such events after the nested transaction has
+ * succeeded.</li>
+ * </ul>
+ * <h2>Content</h2>
+ * <p>
+ * If an event would arrive changed, as when a date pattern drops the seconds, the
+ * publisher warns once for its class. With
+ * {@code clusterboot.events.strict-content=true}, it throws instead. If the JSON cannot
+ * be read back at all, it throws with either setting. Events that a {@code MessageCodec}
+ * bean of your own converts are not checked.
+ * <ul>
+ * <li>A field arrives if it is not private, or if it has an accessor.</li>
+ * <li>A field that is {@code transient} or has {@code @JsonIgnore} is left out without a
+ * warning.</li>
+ * <li>A private field without an accessor is left out with a warning. The strict setting
+ * throws only if the field is final and has a simple type, such as a string, number, id
+ * or time, because any other field may hold a derived value.</li>
+ * <li>A collection arrives with the same elements, possibly in another collection class.
+ * If your own collection class has further fields, they are lost, and the publisher
+ * warns.</li>
+ * <li>A Hibernate proxy arrives as an object of the entity class behind it.</li>
+ * <li>A field that is null normally arrives as null. An {@code Optional} or a
+ * {@code JsonNode} may arrive empty instead. If the getter replaces null with a default,
+ * that default may arrive.</li>
+ * </ul>
+ * <p>
+ * Settings of Jackson that omit or shift values for your REST API, such as
+ * {@code spring.jackson.default-property-inclusion}, {@code date-format} and
+ * {@code time-zone}, do not change what the listeners receive. Neither do
+ * {@code fail-on-unknown-properties} and your own serializers for {@code String} and
+ * {@code BigDecimal}.
+ * <h2>Different versions of a class</h2>
+ * <p>
+ * You can add or remove a getter that only computes its value from other fields at any
+ * time, without a gap. If a member cannot read many events in a row, the first gap comes
+ * at once, and after it at most one every 3 s for each publisher.
+ * <p>
+ * If Jackson is configured to omit null values, a receiver cannot tell a missing field
+ * from one that is null. A field that only its class has then arrives as null without
+ * notice. A renamed field arrives as null too, followed by a gap. A gap also follows an
+ * event that omits one field and has another that the receiver does not know, because
+ * that looks like a renamed field.
+ * <h2>Listeners, multicasters and parent contexts</h2>
+ * <p>
+ * A member never sends on an event that it has received. A listener that is
+ * {@code @Async} or a Kotlin {@code suspend} function returns before its work is done, so
+ * the meter {@code clusterboot.topic.failed} misses its failures.
+ * <p>
+ * If you declare an {@code applicationEventMulticaster} bean with an executor, that
+ * executor runs the listeners of received events, so their order is kept only if the
+ * executor keeps it. Without an executor, received events go directly to the listeners
+ * and bypass your multicaster. Spring Modulith therefore stores an event in its
+ * publication registry only on the member that published it.
+ * <p>
+ * If your application has a hierarchy of application contexts, configure the cluster in
+ * the root context. A parent of the cluster's context receives the events of other
+ * members, but the events that its own beans publish stay local.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
