@@ -119,7 +119,8 @@ final class HostNames {
 		}
 		this.known.put(member, addresses);
 		if (addresses.isEmpty()) {
-			Loggers.NETWORK.warn("The host name {} of a member is not known to DNS here: it receives no gRPC calls",
+			Loggers.NETWORK.warn("The host name {} of a member is not known to DNS here: it receives no gRPC calls. "
+					+ "Correct DNS, or set clusterboot.host of that member to an IP address",
 					member.address().host());
 		}
 		this.onChange.run();

@@ -110,7 +110,8 @@ final class Shortage {
 			this.roleMissed = true;
 			Loggers.MESSAGING.warn(
 					"No member has had the role '{}' of router '{}'. It may be misspelt. "
-							+ "Messages to it fail at once until there is such a member",
+							+ "Messages to it fail at once until there is such a member. "
+							+ "Correct the role, or start a member that has it in clusterboot.roles",
 					this.settings.role(), this.settings.name());
 		}
 	}

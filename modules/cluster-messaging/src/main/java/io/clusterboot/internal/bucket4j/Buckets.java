@@ -285,7 +285,8 @@ public final class Buckets implements AutoCloseable {
 					else {
 						Buckets.this.notices.warn("messaging.rate-limit-failed",
 								"A request of the rate limits has failed: " + to.address() + ": " + cause
-										+ ". Compare the versions of Bucket4j and Cluster Boot on both members");
+										+ ". Compare the versions of Bucket4j and Cluster Boot on both members. "
+										+ "If they are the same, report this as a bug");
 					}
 					return null;
 				});
@@ -310,7 +311,8 @@ public final class Buckets implements AutoCloseable {
 		public void onSilent(NodeId host) {
 			Buckets.this.notices.log(Level.INFO, "messaging.rate-limit-unanswered",
 					"A member does not answer for its rate limits: " + host.address()
-							+ ". Until it does, other members serve its keys, and may admit each limit once more");
+							+ ". Until it does, other members serve its keys, and may admit each limit once more. "
+							+ "If this repeats, look for pauses of 250 ms or more in that process");
 		}
 
 		@Override

@@ -107,7 +107,8 @@ public final class LoadReporter implements AutoCloseable {
 		}
 		catch (RuntimeException | Error ex) {
 			// it would end all further reports, also that of an OutOfMemoryError
-			this.notices.warn("membership.report-failed", "This node could not report to the other members: " + ex, ex);
+			this.notices.warn("membership.report-failed", "This node could not report to the other members: " + ex
+					+ ". Other members may show outdated data for it. If this repeats, report it as a bug", ex);
 			return true;
 		}
 	}
@@ -126,7 +127,8 @@ public final class LoadReporter implements AutoCloseable {
 		}
 		catch (RuntimeException ex) {
 			// an exception would end the timer
-			this.notices.warn("membership.load-failed", "The load of this node could not be sampled: " + ex, ex);
+			this.notices.warn("membership.load-failed", "The load of this node could not be sampled: " + ex
+					+ ". Other members may show outdated data for it. If this repeats, report it as a bug", ex);
 		}
 		catch (LinkageError ex) {
 			// a restart would not add the module jdk.management

@@ -243,7 +243,8 @@ public final class DefaultMessenger implements Messenger {
 				sending.ended(failure);
 			}
 			catch (RuntimeException ex) {
-				this.notices.warn("messaging.observation-failed", "The observation of a message failed: " + ex, ex);
+				this.notices.warn("messaging.observation-failed", "The observation of a message failed: " + ex
+						+ ". The message is not affected, but its trace or its metrics may be missing", ex);
 			}
 		}
 	}

@@ -226,7 +226,8 @@ final class Inbox<T> {
 		catch (Throwable ex) {
 			if (!listenerFailed.get()) {
 				this.runtime.notices.log(Level.WARN, "messaging.observation-failed", this.topic,
-						"The observation of a message failed: " + ex, ex);
+						"The observation of a message failed: " + ex
+								+ ". The message is not affected, but its trace or its metrics may be missing", ex);
 			}
 		}
 		if (!delivered.get()) {
@@ -252,7 +253,9 @@ final class Inbox<T> {
 	private void onMalformed(NodeId publisher, String reason) {
 		this.runtime.notices.log(Level.WARN, "messaging.topic-unreadable", this.topic,
 				"A message of " + publisher.address() + " in topic '" + this.topic
-						+ "' cannot be read, so the listeners are notified of a gap: " + reason,
+						+ "' cannot be read, so the listeners are notified of a gap: " + reason
+						+ ". That is normal during a rolling update that changes its class. Otherwise deploy the "
+						+ "same class to all members",
 				null);
 		onUnusable(publisher);
 	}
@@ -268,7 +271,9 @@ final class Inbox<T> {
 
 	private void logGap(NodeId publisher, Level level, String reason) {
 		this.runtime.notices.log(level, "messaging.topic-gap", this.topic + reason, "Messages of " + publisher.address()
-				+ " may be missing in topic '" + this.topic + "'. " + reason + ". The listeners are notified of a gap",
+				+ " may be missing in topic '" + this.topic + "'. " + reason + ". The listeners are notified of a gap. "
+				+ "If yours keep state, let them reload it"
+				+ ((level == Level.WARN) ? ". If this repeats, make them faster, or publish less" : ""),
 				null);
 	}
 
@@ -302,7 +307,8 @@ final class Inbox<T> {
 	private void onListenerFailed(NodeId publisher, Throwable failure) {
 		this.counters.failed.increment();
 		this.runtime.notices.log(Level.WARN, "messaging.topic-listener-failed", this.topic, "A listener of topic '"
-				+ this.topic + "' failed on a message of " + publisher.address() + ": " + failure, failure);
+				+ this.topic + "' failed on a message of " + publisher.address() + ": " + failure
+				+ ". The listener is not called again for it", failure);
 	}
 
 	private final class Subscriber implements TopicSubscription {

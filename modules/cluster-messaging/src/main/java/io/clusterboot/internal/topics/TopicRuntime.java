@@ -174,7 +174,8 @@ final class TopicRuntime {
 			task.run();
 		}
 		catch (RuntimeException | Error ex) {
-			this.notices.log(Level.ERROR, "messaging.topic-task-failed", "", "A task of the topics failed: " + ex, ex);
+			this.notices.log(Level.ERROR, "messaging.topic-task-failed", "", "A task of the topics failed: " + ex
+					+ ". Report this as a bug, and restart the application if it repeats", ex);
 			this.alarm.setFor(Timer.now() + RETRY_MS);
 		}
 	}
@@ -322,7 +323,9 @@ final class TopicRuntime {
 	private void onAnnounced(@Nullable Throwable failure) {
 		if (failure instanceof InvalidSettingException) {
 			String reason = "The metadata of this node leaves no room to announce its topics. Shorten the metadata by 40 bytes";
-			Loggers.MESSAGING.error("This node can neither publish nor receive. {}", reason);
+			Loggers.MESSAGING.error("This node can neither publish nor receive. {}, "
+					+ "and restart this node. Until then, it exchanges no events, cache evictions or "
+					+ "WebSocket messages with other members", reason);
 			this.callbacks.execute(() -> fail(new UndeliveredException(Reason.NOT_CONNECTED, reason, false)));
 		}
 		else if (failure != null) {

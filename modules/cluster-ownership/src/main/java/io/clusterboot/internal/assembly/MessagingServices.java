@@ -55,7 +55,8 @@ public final class MessagingServices implements AutoCloseable {
 			.onShutdown(ShutdownStage.MESSAGES, () -> finishMessages(messenger, timeout),
 					(failure) -> Loggers.MESSAGING.warn(
 							"Not all messages were handled within {} ms after leaving the cluster "
-									+ "(clusterboot.leave-timeout). Stopping without waiting for the others",
+									+ "(clusterboot.leave-timeout). Stopping without waiting for the others, "
+									+ "which may be lost. Make the listeners faster, or raise that property",
 							timeout.toMillis(), (failure instanceof TimeoutException) ? null : failure));
 	}
 

@@ -56,11 +56,13 @@ public final class ShutdownSequence {
 		if (failure instanceof TimeoutException) {
 			Loggers.MEMBERSHIP.warn(
 					"Could not leave the cluster within {} ms (clusterboot.leave-timeout). Stopping without a "
-							+ "confirmation. The other members remove this node once it is unreachable",
+							+ "confirmation. The other members remove this node once it is unreachable. "
+							+ "If this happens often, raise that property",
 					this.timeout.toMillis());
 		}
 		else {
-			Loggers.MEMBERSHIP.warn("Could not leave the cluster. Stopping without a confirmation", failure);
+			Loggers.MEMBERSHIP.warn("Could not leave the cluster. Stopping without a confirmation. "
+					+ "The other members remove this node once it is unreachable", failure);
 		}
 	}
 

@@ -196,7 +196,8 @@ final class ClusteredNetwork implements EntityNetwork {
 					this.cluster.services()
 						.notices()
 						.log(isMember() ? Level.WARN : Level.DEBUG, "entities.not-announced",
-								"This member cannot announce its entities, so it hosts none: " + failure.getMessage());
+								"This member cannot announce its entities, so it hosts none: " + failure.getMessage()
+										+ ". If the metadata of this node is full, shorten your entries");
 				}
 			});
 		}

@@ -265,7 +265,7 @@ final class EntityCaller {
 			}
 			catch (OutOfMemoryError ex) {
 				// the executor keeps the task, and runs it with the next one
-				EntityCaller.this.notices.warn("entities.no-thread", "No thread is available for entities: " + ex);
+				EntityCaller.this.notices.warn("entities.no-thread", EntityWorkers.describeNoThread(ex));
 			}
 		}
 
@@ -323,7 +323,8 @@ final class EntityCaller {
 				}
 				catch (RuntimeException ex) {
 					EntityCaller.this.notices.warn("entities.observation-failed",
-							"The observation of a message failed: " + ex, ex);
+							"The observation of a message failed: " + ex
+									+ ". The message is not affected, but its trace or its metrics may be missing", ex);
 				}
 			}
 		}

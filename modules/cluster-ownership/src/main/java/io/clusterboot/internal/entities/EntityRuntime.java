@@ -164,7 +164,8 @@ public final class EntityRuntime implements AutoCloseable {
 					notices()
 						.log(unlisted ? Level.WARN : Level.DEBUG, "entities.not-refreshed", type,
 								"Ids not refreshed: " + type + " on " + to.address() + ". "
-										+ (unlisted ? "Its @ClusterEntity has no 'ids' there" : failure.detail()),
+										+ (unlisted ? "Its @ClusterEntity has no 'ids' there. Unless an update "
+												+ "is adding them, call refresh only for a type with 'ids'" : failure.detail()),
 								null);
 				}
 			});
@@ -203,7 +204,8 @@ public final class EntityRuntime implements AutoCloseable {
 		if (runs > 0) {
 			Loggers.ENTITIES
 				.warn("Scheduled runs of entities have not ended within {} ms (clusterboot.shutdown-work-timeout). "
-						+ "The remaining {} are interrupted", timeout.toMillis(), runs);
+						+ "The remaining {} are interrupted. "
+						+ "Let each run handle one batch, or raise that property", timeout.toMillis(), runs);
 		}
 	}
 
@@ -264,7 +266,8 @@ public final class EntityRuntime implements AutoCloseable {
 		if (host != null) {
 			Loggers.ENTITIES.warn(
 					"Entities of this member have not ended within {} ms (clusterboot.leave-timeout). "
-							+ "The remaining {} are interrupted and discarded without passivation",
+							+ "The remaining {} are interrupted and discarded without passivation, "
+							+ "so their unsaved fields are lost. Shorten their calls and passivate methods, or raise that property",
 					timeout.toMillis(), host.statistics().stream().mapToInt(EntityStatistics::entities).sum());
 			host.abort();
 		}

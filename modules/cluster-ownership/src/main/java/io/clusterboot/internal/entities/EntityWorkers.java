@@ -175,7 +175,8 @@ final class EntityWorkers {
 	}
 
 	void onInternalFailure(Throwable failure) {
-		this.runner.notices.log(Level.ERROR, "entities.task-failed", "", "A task of the entities failed: " + failure,
+		this.runner.notices.log(Level.ERROR, "entities.task-failed", "", "A task of the entities failed: " + failure
+				+ ". Report this as a bug, and restart the application if it repeats",
 				failure);
 	}
 
@@ -191,8 +192,14 @@ final class EntityWorkers {
 			this.starting = false;
 			this.alarm.setFor(Timer.now() + RETRY_MS);
 			this.runner.notices.log(this.timer.isClosed() ? Level.DEBUG : Level.WARN, "entities.no-thread",
-					"No thread is available for entities: " + ex);
+					describeNoThread(ex));
 		}
+	}
+
+	static String describeNoThread(Throwable failure) {
+		return "No thread is available for entities: " + failure
+				+ ". Calls wait, and can time out. Raise the limit of threads or memory of this process, "
+				+ "or lower clusterboot.entities.concurrency";
 	}
 
 	private void work() {

@@ -20,6 +20,8 @@ final class IdReader extends Poller {
 	/** The method of a call that asks a host for a poll. No entity can have it. */
 	static final String REFRESH = "clusterboot.refresh";
 
+	private static final String KEEPS_LIST = ". This member keeps its last list, if it has one";
+
 	private final String type;
 
 	private final EntityType.Listing listing;
@@ -62,12 +64,12 @@ final class IdReader extends Poller {
 				this.accepted = (fault == null) ? ids : null;
 			}
 			catch (Refusal ex) {
-				onFailure(ex.getMessage(), null);
+				report(ex.getMessage() + KEEPS_LIST, "", null);
 				return;
 			}
 		}
 		if (fault != null) {
-			report(fault, null);
+			report(fault, ". Correct the EntityIds bean", null);
 		}
 		else {
 			this.problem = null;
@@ -76,12 +78,13 @@ final class IdReader extends Poller {
 
 	@Override
 	void onFailure(@Nullable String cause, @Nullable Throwable exception) {
-		report(cause + ". This member keeps its last list, if it has one", exception);
+		report(cause + KEEPS_LIST, ". New ids do not start, and removed ones do not stop. "
+				+ "Correct the EntityIds bean, and give its query a timeout", exception);
 	}
 
-	private void report(String detail, @Nullable Throwable exception) {
+	private void report(String detail, String advice, @Nullable Throwable exception) {
 		String message = Printable.of("Ids of " + this.type + " cannot be read: " + detail);
-		this.notices.log(Level.WARN, "entities.ids-unread", this.type, message,
+		this.notices.log(Level.WARN, "entities.ids-unread", this.type, message + advice,
 				(this.problem == null) ? exception : null);
 		this.problem = new Problem(Problem.Type.UNREAD_IDS, message);
 	}

@@ -193,7 +193,9 @@ final class TurnRunner {
 		catch (Throwable ex) {
 			String detail = shorten(
 					turn.mailbox() + " was called, but the result of " + call + " cannot be encoded: " + ex);
-			this.notices.log(Level.WARN, "entities.result-unsent", call.type().name(), detail, ex);
+			this.notices.log(Level.WARN, "entities.result-unsent", call.type().name(), detail
+					+ ". Its changes stand, so do not repeat the call unless it may run twice. Return a type "
+					+ "that can be sent, such as a record", ex);
 			return new Reply.Undelivered(Reason.ANSWER_LOST, detail, true);
 		}
 	}
@@ -206,7 +208,9 @@ final class TurnRunner {
 					turn.mailbox().type() + turn.kind() + (alwaysOn ? failure.getClass().getName() : ""),
 					"Entity discarded: " + turn.mailbox() + ", because " + turn + " has failed with " + failure
 							+ (alwaysOn ? ". A listed id starts again after a pause"
-									: ". The next call activates a new instance"),
+									: ". The next call activates a new instance")
+							+ ". Unsaved fields are lost. If a method throws an expected exception and leaves the fields "
+							+ "intact, declare the exception with throws in the interface",
 					(failure instanceof UndeliveredException) ? null : failure);
 		}
 		catch (RuntimeException ex) {

@@ -243,7 +243,8 @@ final class TypeHost implements Placement.Output, RangeGate.Output, RunScheduler
 		this.workers.later.execute(() -> this.notices.logOnce(Level.INFO, "entities.range-waits", ticket.key(),
 				"Range waits: " + this.type.name() + " has another size on " + ticket.owner()
 						+ ", which holds the lock " + ticket.key()
-						+ ". This member runs its partitions once all earlier members with another size have stopped"));
+						+ ". This member runs its partitions once all earlier members with another size have stopped. "
+						+ "Complete the update that changes the size, or roll it back"));
 	}
 
 	@Override
@@ -299,7 +300,8 @@ final class TypeHost implements Placement.Output, RangeGate.Output, RunScheduler
 	public void onMovePostponed(Mailbox busy) {
 		this.workers.later
 			.execute(() -> this.notices.log(Level.INFO, "entities.move-postponed", "Move of a shard postponed: " + busy
-					+ " is busy for more than 1 s. This member keeps serving the shard, and tries again later"));
+					+ " is busy for more than 1 s. This member keeps serving the shard, and tries again later. "
+					+ "If this repeats, shorten the calls and the passivate method of that entity"));
 	}
 
 }

@@ -64,7 +64,8 @@ final class JobFailover {
 
 	private synchronized void onMoved(String job, NodeAddress next, FailureStreaks streaks) {
 		if (streaks.onMoved(Timer.now())) {
-			Loggers.OWNERSHIP.warn("Job '{}' has failed at least {} times in a row on this member. It moves to {}", job,
+			Loggers.OWNERSHIP.warn("Job '{}' has failed at least {} times in a row on this member. It moves to {}. "
+					+ "If it succeeds there, restart this member. Otherwise correct the job. The failed runs are not repeated", job,
 					FailureStreaks.LIMIT, next);
 		}
 	}
@@ -118,7 +119,8 @@ final class JobFailover {
 	private void warnNoThread(JobNames job, String result) {
 		this.notices.log(Level.WARN, "ownership.job-without-thread", result,
 				"Job '" + job.shown() + "' is due, but its scheduler has no free thread. " + result
-						+ ". Raise spring.task.scheduling.pool.size",
+						+ ". Raise spring.task.scheduling.pool.size, "
+						+ "or with virtual threads spring.task.scheduling.simple.concurrency-limit",
 				null);
 	}
 

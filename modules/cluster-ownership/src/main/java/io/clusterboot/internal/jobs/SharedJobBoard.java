@@ -369,7 +369,8 @@ final class SharedJobBoard implements AutoCloseable {
 				task.run();
 			}
 			catch (RuntimeException ex) {
-				Loggers.OWNERSHIP.warn("Could not update the state of jobs. The jobs themselves continue", ex);
+				Loggers.OWNERSHIP.warn("Could not update the state of jobs. The jobs themselves continue, "
+						+ "but the endpoint may show an outdated state. Report this as a bug", ex);
 			}
 		};
 	}

@@ -95,7 +95,8 @@ public final class Timetable {
 			notices.warnOnce("ownership.run-in-future", job + latest, "The last run of job '" + job
 					+ "' is recorded for " + latest
 					+ ", which is in the future. The clock of a member is wrong, or was. The next run is due at "
-					+ due);
+					+ due
+					+ ". Up to three cron runs may be left out. Synchronize the clocks of all machines");
 		}
 		return due;
 	}

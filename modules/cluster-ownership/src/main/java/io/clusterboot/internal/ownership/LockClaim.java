@@ -212,7 +212,9 @@ public final class LockClaim implements ClaimListener {
 			interruptWork();
 			this.runtime.notices()
 				.warn("ownership.lock-lost", "Lock '" + this.name + "' is lost, because "
-						+ this.runtime.causeOfLoss(ClaimKind.LOCK, this.name.text()));
+						+ this.runtime.causeOfLoss(ClaimKind.LOCK, this.name.text())
+				+ ". Another member can get the lock. Check whether the work under it is complete, and "
+				+ "whether it has overlapped with the next holder");
 		}
 		this.runtime.afterSession(this.onChange);
 	}
@@ -227,7 +229,8 @@ public final class LockClaim implements ClaimListener {
 			this.runtime.notices()
 				.warn("ownership.lock-not-resumed",
 						"Lock '" + this.name + "' is lost, because the new leader runs the first release, "
-								+ "which cannot learn as many locks as this member holds. The older locks stay");
+								+ "which cannot learn as many locks as this member holds. The older locks stay. "
+								+ "Check whether the work under this one is complete, and hold fewer locks during a rollback");
 		}
 		this.runtime.afterSession(this.onChange);
 	}

@@ -25,11 +25,15 @@ enum LockRefusal {
 			"its holder on this member has not ended since the command down. Restart this member"),
 
 	NO_LEADER(Reason.NO_LEADER, Level.WARN,
-			"no leader granted it within %s s. A job that needs the lock may be skipped on all members"),
+			"no leader granted it within %s s. A job that needs the lock may be skipped on all members. "
+					+ "Just after a start or a crash, use a longer timeout. Otherwise check that there is a leader"),
 
-	DELAYED(Reason.NO_LEADER, Level.WARN, "%2$s. A job that needs the lock may be skipped on all members"),
+	DELAYED(Reason.NO_LEADER, Level.WARN, "%2$s. A job that needs the lock may be skipped on all members. "
+			+ "To get the lock, use a timeout that outlasts this wait"),
 
-	NO_CONNECTION(Reason.NO_LEADER, Level.WARN, "this member cannot connect to the leader %2$s"),
+	NO_CONNECTION(Reason.NO_LEADER, Level.WARN, "this member cannot connect to the leader %2$s. "
+			+ "Unless the leader has just crashed, check the firewall, the host name and the "
+			+ "certificate for that address"),
 
 	KEYS_WAIT(Reason.NO_LEADER, Level.WARN,
 			"jobs and locks wait: the leader owes its majority to expired votes. " + KeyWait.REMEDY),
@@ -38,7 +42,8 @@ enum LockRefusal {
 			"this member has waited for its first leader, which does not know whether the lock had another "
 					+ "holder meanwhile. To wait for the lock in any case, use a timeout that outlasts the start"),
 
-	NOT_JOINED(Reason.NOT_JOINED, Level.WARN, "this node has not joined a cluster within %s s"),
+	NOT_JOINED(Reason.NOT_JOINED, Level.WARN, "this node has not joined a cluster within %s s. "
+			+ "The field blockedBy of its endpoint 'cluster' says why"),
 
 	NOT_STARTED(Reason.NOT_STARTED, Level.DEBUG,
 			"the cluster has not started yet, and cannot start while this thread waits. It starts after the beans "

@@ -84,7 +84,8 @@ final class Outbox {
 		if (reason == Reason.PAYLOAD_TOO_LARGE || reason == Reason.NOT_ENCODABLE || reason == Reason.QUEUE_FULL) {
 			this.notices.log(Level.WARN, "ownership.message-unsent", reason + message.getClass().getName(),
 					"A message about singletons and locks was not sent to " + to + ": " + failure.getMessage()
-							+ ". If that continues, their leases expire",
+							+ ". If that continues, their leases expire"
+							+ ((reason == Reason.QUEUE_FULL) ? ". Check whether that member is frozen or overloaded" : ""),
 					null);
 		}
 		else {

@@ -174,7 +174,8 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 		catch (Throwable ex) {
 			// Includes errors of the application: another member may succeed.
 			Loggers.OWNERSHIP.error(
-					"'{}' failed to start on this member. Another member takes over. " + "This one tries again in {} s",
+					"'{}' failed to start on this member. Another member takes over. " + "This one tries again in {} s. "
+							+ "If it fails on all members, it runs nowhere",
 					this.key, RETRY_SECONDS, ex);
 			end(this.listener, RETRY_SECONDS);
 		}
@@ -196,7 +197,9 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 			}
 			catch (Throwable ex) {
 				// Includes errors of the application. The key must be released anyway.
-				Loggers.OWNERSHIP.warn("'{}' failed to stop", this.key, ex);
+				Loggers.OWNERSHIP.warn("'{}' failed to stop. "
+						+ "Another member may start it anyway. Check whether its work has ended here, and "
+						+ "restart this member if it has not", this.key, ex);
 			}
 		}
 		this.grant = null;
@@ -216,7 +219,8 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 		}
 		catch (Throwable ex) {
 			// Includes errors of the application: a listener must not stop the singleton.
-			Loggers.OWNERSHIP.warn("A listener for {} failed", event, ex);
+			Loggers.OWNERSHIP.warn("A listener for {} failed. "
+					+ "The singleton starts or stops as planned", event, ex);
 		}
 	}
 
@@ -400,7 +404,9 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 
 		@Override
 		public void onLost() {
-			Loggers.OWNERSHIP.warn("'{}' must stop on this member, because {}", SingletonClaim.this.key,
+			Loggers.OWNERSHIP.warn("'{}' must stop on this member, because {}. "
+					+ "Another member takes over. Check whether the work is complete, and whether it has "
+					+ "overlapped with that member", SingletonClaim.this.key,
 					SingletonClaim.this.runtime.causeOfLoss(ClaimKind.SINGLETON, SingletonClaim.this.key));
 			lose();
 			// after the command down, the other members come first

@@ -50,7 +50,8 @@ record CacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCaches c
 		catch (RuntimeException ex) {
 			Loggers.MESSAGING.warn(
 					"Cannot check {} at the start, because a cache manager has thrown {}. Each listed cache "
-							+ "is covered on its first use, if it is supported.",
+							+ "is covered on its first use, if it is supported. "
+							+ "To be sure, use the cache once, and read /actuator/cluster/caches/<name>.",
 					ClusterCaches.PROPERTY, Printable.of(ex.toString()));
 		}
 	}
@@ -206,7 +207,8 @@ record CacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCaches c
 		if (!unused.isEmpty()) {
 			Loggers.MESSAGING.warn(
 					"Listed caches may be misspelt: {}. The annotations and managers of the application "
-							+ "name only {}. Correct {}, or declare the caches in their manager.",
+							+ "name only {}. Correct {}, or declare the caches in their manager. "
+							+ "Only the evictions of listed caches reach other members.",
 					unused, used, ClusterCaches.PROPERTY);
 		}
 	}

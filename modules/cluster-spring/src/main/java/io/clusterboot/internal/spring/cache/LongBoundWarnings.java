@@ -30,7 +30,8 @@ record LongBoundWarnings(ConfigurableListableBeanFactory beans, ClusterCaches ca
 					&& !isTransactional(caching.method())) {
 				reportLateChange(
 						"the method " + ClassUtils.getQualifiedMethodName(caching.method()) + " evicts before it runs",
-						"If it can take that long, remove beforeInvocation");
+						"If it can take that long, remove beforeInvocation, "
+								+ "or raise clusterboot.cache.max-staleness");
 			}
 		}
 		ClassLoader loader = this.beans.getBeanClassLoader();
@@ -38,7 +39,8 @@ record LongBoundWarnings(ConfigurableListableBeanFactory beans, ClusterCaches ca
 			for (String bean : this.beans.getBeanNamesForType(ClassUtils.resolveClassName(ROUTING, loader), false,
 					false)) {
 				reportLateChange("the bean '" + bean + "' may route a load to a replica of the database",
-						"If a replica can lag that long, load cached values from the primary");
+						"If a replica can lag that long, load cached values from the primary, "
+								+ "or raise clusterboot.cache.max-staleness");
 			}
 		}
 	}

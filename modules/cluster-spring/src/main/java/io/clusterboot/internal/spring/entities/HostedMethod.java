@@ -57,7 +57,8 @@ record HostedMethod(Operation operation, CallerContext context, Notices notices)
 			this.notices.log(Level.WARN, "entities.context-differs", this.operation.name(),
 					"Members list different context for entities: a caller of " + call.method() + " has "
 							+ Printable.of(call.context().keySet().toString()) + ", and this host has "
-							+ this.context.keys() + ". Only common keys travel. Align " + CallerContext.PROPERTY,
+							+ this.context.keys() + ". Only common keys travel. Align " + CallerContext.PROPERTY
+							+ " on all members, or the entity may run without the caller's user or tenant",
 					null);
 		}
 		return this.context.call(call.context(), work);

@@ -112,7 +112,8 @@ final class AfterCommit {
 						.warn("messaging.events-unknown-outcome", "Events of a transaction were not sent: "
 								+ this.events.size()
 								+ " events. Its outcome is unknown. The other members are notified of a gap. "
-								+ "A transactional method that a transactional listener calls needs REQUIRES_NEW");
+								+ "A transactional method that a transactional listener calls needs REQUIRES_NEW. "
+								+ "If there is no such call, look for a commit or a rollback that has failed");
 					AfterCommit.this.topic.sendGap();
 				}
 			}
@@ -120,7 +121,8 @@ final class AfterCommit {
 				AfterCommit.this.topic.notices()
 					.warn("messaging.event-after-leave",
 							"A @ClusterWide event was not sent, because this node left before the commit. "
-									+ "The other members are notified of a gap: " + ex.getMessage());
+									+ "The other members are notified of a gap: " + ex.getMessage()
+									+ ". Let such work end earlier in the shutdown, as in SmartLifecycle.stop() instead of @PreDestroy");
 			}
 			finally {
 				this.release.run();

@@ -82,7 +82,8 @@ final class ApplicationTrigger {
 		}
 		catch (Throwable ex) {
 			notices.warn("ownership.trigger-failed",
-					"The trigger of job '" + job + "' has failed, and is asked again in " + RETRY.toSeconds() + " s",
+					"The trigger of job '" + job + "' has failed, and is asked again in " + RETRY.toSeconds() + " s. "
+							+ "The job has no next run until the trigger answers",
 					ex);
 			return Answer.FAILED;
 		}

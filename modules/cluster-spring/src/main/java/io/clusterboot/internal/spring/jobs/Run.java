@@ -140,7 +140,8 @@ final class Run implements JobRun {
 	synchronized void interrupt(String reason) {
 		if (this.interruption == null) {
 			if (this.working) {
-				Loggers.OWNERSHIP.warn("Interrupting job '{}', which was due at {}, because {}", this.job, this.due,
+				Loggers.OWNERSHIP.warn("Interrupting job '{}', which was due at {}, because {}. "
+						+ "The run may be half done, so check whether its work is complete", this.job, this.due,
 						reason);
 			}
 			this.interruption = reason;

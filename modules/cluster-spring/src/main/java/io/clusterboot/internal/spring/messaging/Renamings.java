@@ -124,7 +124,8 @@ final class Renamings {
 		this.notices.logOnce(probable ? Level.WARN : Level.INFO, "messaging.json-renamed", unknown.type().getName(),
 				"A field of a message may have been renamed: " + unknown.type().getName() + " has arrived with '"
 						+ unknown.name() + "' and without " + lacking
-						+ ". The sent value does not arrive. Keep the former name with @JsonProperty");
+						+ ". The sent value does not arrive. Keep the former name with @JsonProperty. "
+						+ "If the fields are unrelated, name the sent one in @JsonIgnoreProperties");
 		return true;
 	}
 

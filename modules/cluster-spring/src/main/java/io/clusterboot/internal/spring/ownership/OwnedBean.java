@@ -138,7 +138,9 @@ final class OwnedBean {
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			Loggers.OWNERSHIP.warn("'{}' failed to stop", this.name, ex);
+			Loggers.OWNERSHIP.warn("'{}' failed to stop. "
+					+ "Another member may start it anyway. Check whether its work has ended here, and "
+					+ "restart this member if it has not", this.name, ex);
 		}
 		end.complete(null);
 	}

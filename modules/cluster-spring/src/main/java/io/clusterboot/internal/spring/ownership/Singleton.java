@@ -119,7 +119,8 @@ final class Singleton implements KeyOwner {
 		int running = this.calls.running();
 		if (running > 0) {
 			Loggers.OWNERSHIP.warn(
-					"Calls still run while their singleton stops: '{}', {} calls. They may overlap the next instance, unless stop() ends them",
+					"Calls still run while their singleton stops: '{}', {} calls. They may overlap the next instance, unless stop() ends them. "
+							+ "Let it end such calls, or shorten them",
 					this.name, running);
 		}
 		List<OwnedBean> beans = beansByPhase();

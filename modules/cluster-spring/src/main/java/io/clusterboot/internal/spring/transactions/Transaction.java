@@ -126,7 +126,9 @@ public final class Transaction {
 			}
 			catch (RuntimeException | Error ex) {
 				// A failing cache must not keep a lock
-				Loggers.MESSAGING.error("An action at the end of a transaction has failed", ex);
+				Loggers.MESSAGING.error("An action at the end of a transaction has failed. "
+						+ "The outcome stands, but events, cache changes or the release of a lock may be "
+						+ "missing. Unless your own code has thrown the exception, report this as a bug", ex);
 			}
 		}
 	}

@@ -191,7 +191,8 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 				this.topic.notices()
 					.log(Level.INFO, "messaging.websocket-after-leave",
 							"WebSocket message reaches only the browsers of this node: " + destination
-									+ ". The node has left the cluster");
+									+ ". The node has left the cluster. "
+									+ "If other browsers need it, send it earlier in the shutdown, as in SmartLifecycle.stop()");
 				return true;
 			}
 			if (channel instanceof ExecutorSubscribableChannel direct && direct.getExecutor() == null) {
@@ -201,7 +202,8 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 			// sender.
 			this.topic.notices()
 				.warn("messaging.websocket-dropped",
-						"Dropped a WebSocket message: " + destination + ". " + ex.getMessage());
+						"Dropped a WebSocket message: " + destination + ". " + ex.getMessage()
+								+ ". No browser receives it");
 			return false;
 		}
 		return true;
