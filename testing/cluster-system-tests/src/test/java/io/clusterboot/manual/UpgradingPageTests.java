@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the present names on the page about upgrading from older releases exist.
+ * Tests that the present names on the page about upgrading exist.
  */
 class UpgradingPageTests {
 
-	private static final Path PAGE = Project.ROOT.resolve("docs/reference/upgrading-older.md");
+	private static final Path PAGE = Project.ROOT.resolve("docs/reference/upgrading.md");
 
 	private static final String ROUTER = "clusterboot.routers.<name>.";
 

@@ -35,21 +35,20 @@ class ReleasedPropertiesIT {
 	}
 
 	@Test
-	void theUpgradePagesNameEachPropertyThatARollbackMustRemove() throws IOException {
-		String removals = removals("upgrading.md", "0.1.0-M4");
+	void theUpgradePageNamesEachPropertyThatARollbackMustRemove() throws IOException {
+		String removals = removals("0.1.0-M4");
 		if (!Build.releaseIsAtLeastM4()) {
-			removals += removals("upgrading-older.md", "0.1.0-M3");
+			removals += removals("0.1.0-M3");
 		}
 		if (!Build.releaseIsAtLeastM3()) {
-			removals += removals("upgrading-older.md", "0.1.0-M2");
+			removals += removals("0.1.0-M2");
 		}
 		assertNamesAllOthers(removals, properties(Build.RELEASED).stream().map(Property::name).toList());
 	}
 
 	@Test
-	void theUpgradePagesNameEachPropertyThatARollbackToTheFirstReleaseMustRemove() throws IOException {
-		String removals = removals("upgrading.md", "0.1.0-M4") + removals("upgrading-older.md", "0.1.0-M3")
-				+ removals("upgrading-older.md", "0.1.0-M2") + removals("upgrading-older.md", "0.1.0-M1");
+	void theUpgradePageNamesEachPropertyThatARollbackToTheFirstReleaseMustRemove() throws IOException {
+		String removals = removals("0.1.0-M4") + removals("0.1.0-M3") + removals("0.1.0-M2") + removals("0.1.0-M1");
 		assertNamesAllOthers(removals,
 				FirstRelease.listing("properties").stream().map((line) -> line.split(" ", 2)[0]).toList());
 	}
@@ -61,8 +60,8 @@ class ReleasedPropertiesIT {
 	}
 
 	/** Returns the sentence with the properties that a release refuses. */
-	private static String removals(String page, String release) throws IOException {
-		return Files.readAllLines(Path.of("../../docs/reference", page))
+	private static String removals(String release) throws IOException {
+		return Files.readAllLines(Path.of("../../docs/reference/upgrading.md"))
 			.stream()
 			.filter((line) -> line.strip().startsWith("Before a rollback to " + release + ","))
 			.collect(Collectors.joining());
