@@ -29,6 +29,9 @@ public interface EntityContext {
 	 * Runs a task once, like a call of this instance. A timer ends with the instance, and
 	 * does not keep it from becoming idle; {@link EntityDeadlines} lets a deadline
 	 * survive. If the task throws an exception, the instance is discarded.
+	 * <p>
+	 * If a call fails and so discards an instance that has timers, a new instance is
+	 * activated at once, so that its {@code activate} can set them again.
 	 * @param delay the time from now; zero or negative for as soon as possible
 	 * @param task the task
 	 * @return the timer
@@ -42,6 +45,9 @@ public interface EntityContext {
 	 * submitted. If one throws an exception, the instance is discarded. A task runs only
 	 * after {@link EntityLifecycle#activate activate} has returned, so {@code activate}
 	 * must not wait for it, even through another thread.
+	 * <p>
+	 * To give the tasks a transaction, override {@link EntityLifecycle#runTimer}. The
+	 * mailbox has room for {@code clusterboot.entities.mailbox-size} tasks and calls.
 	 * @param task the task
 	 * @return completes when the task has run, and fails with its exception. It fails
 	 * with an {@link io.clusterboot.messaging.UndeliveredException} if the task never

@@ -40,6 +40,9 @@ public interface KeyClaim extends AutoCloseable {
 	 * Records what the next owner needs to continue. Waits up to 3.5 s until the leader
 	 * confirms that the other members that claim the key have stored the text. That time
 	 * grows with {@code clusterboot.timeout-factor}, and while this process is late.
+	 * <p>
+	 * The members keep the text only in memory, so store progress that must survive a
+	 * stop of all members in your database.
 	 * @param text the text, up to 4000 characters
 	 * @return whether the leader has confirmed it; otherwise the next owner may get an
 	 * older text

@@ -10,6 +10,11 @@ import org.jspecify.annotations.Nullable;
  * Lets one member of the cluster do something at a time. Members claim a key, and the
  * leader gives the key to one of them. If this member leaves, crashes or can no longer be
  * reached, another member owns the key next. Only the primary group has owners.
+ * <p>
+ * In a Spring application, {@code @OnOneMember} on a scheduled method or a lifecycle bean
+ * is the usual way, and needs no callbacks. Use this type without Spring, or if the next
+ * owner must continue from a {@linkplain KeyClaim#saveCheckpoint checkpoint}. For a short
+ * critical section, use {@link ClusterLocks}.
  */
 public interface Ownership {
 

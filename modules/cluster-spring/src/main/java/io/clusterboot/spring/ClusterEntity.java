@@ -37,6 +37,101 @@ import org.springframework.stereotype.Component;
  *     void publish() { ... }
  * }
  * </pre>
+ *
+ * <h2>Methods</h2>
+ * <p>
+ * A method of the interface returns nothing, a value, a {@code CompletableFuture}, a
+ * {@code CompletionStage} or a {@code Mono}, or suspends. With a {@code Flux}, a Kotlin
+ * {@code Flow}, another stream or another kind of {@code Future}, the application fails
+ * to start. Return a {@code List}, or a {@code Mono} of one, instead.
+ * <p>
+ * The application also fails to start if the class is an event listener, a message
+ * listener, a job or a controller, because Spring would call it without an id and during
+ * other calls. It fails too if the class has {@code @Async}, or has {@code @Scheduled}
+ * without {@link #ids}.
+ * <h2>Rollbacks</h2>
+ * <p>
+ * A rollback does not restore the fields, so it can discard the instance when the call
+ * ends. That depends on what has begun the transaction:
+ * <ul>
+ * <li>If that is {@code @Transactional} on the entity, or a {@code TransactionTemplate}
+ * or a transaction manager in one of its fields, the instance is discarded.</li>
+ * <li>If that is another bean that runs a callback of the entity and is neither
+ * {@code @Async} nor reactive, the instance is discarded if the call has changed its
+ * fields before the rollback. The same holds for a helper that is no bean, for a template
+ * or an operator with a name, and for the entity's code on another thread. A change is
+ * assumed, with a warning, if the fields contain more than 1,000 values. A rollback on
+ * another thread counts for each instance of the class whose call lasts throughout the
+ * transaction.</li>
+ * <li>If that is a repository, or another bean without a parameter of a functional
+ * interface, the instance stays with its fields. But if both the entity and that bean
+ * have a template, and the bean gets more than texts and numbers, the second case
+ * applies.</li>
+ * </ul>
+ * <p>
+ * With {@code clusterboot.transactions.callbacks-discard-entities=false}, the fields are
+ * not compared, which saves a copy of them before each call. Only the first case then
+ * discards an instance. For an entity with a template or a manager, it includes the
+ * unnamed templates of other beans. An exception that the interface does not declare
+ * discards the instance in any case.
+ * <p>
+ * The rollback of a {@code TransactionalOperator} is noticed only if the operator is in a
+ * field of the entity. Cluster Boot cannot tell whose operator has rolled back. Each such
+ * rollback therefore discards all instances on the member that have an operator in a
+ * field and are running a call.
+ * <h2>Retries</h2>
+ * <p>
+ * If {@code @Retryable} or another interceptor repeats a method after a rollback, the
+ * next attempt runs on a new object whose {@code activate} has just run. It therefore
+ * does not see the fields of the failed attempt.
+ * <p>
+ * An interceptor cannot repeat {@code activate}, {@code runTimer} or a method that
+ * returns a {@code Mono} after a rollback: the second attempt fails with an
+ * {@link IllegalStateException}. For {@code activate} and a {@code Mono}, retry at the
+ * caller of the entity. For a timer, set it in {@code activate}, and let the
+ * {@link #deadlines} return the id until the task has succeeded.
+ * <h2>Caches</h2>
+ * <p>
+ * All ids share each cache of a {@code @Cacheable} method, so its key must contain the
+ * id:
+ * <ul>
+ * <li>A key is used as it is if it is the id, if it has the id as its first variable
+ * part, or if it takes the id unchanged from the {@code EntityContext} or from a field
+ * with only the id. Follow the id with a separator that no id contains.</li>
+ * <li>If a key cannot contain the id, as with {@code key = "#year"}, Cluster Boot logs a
+ * warning, and adds the class and the id to the key. It does so also in the entity's own
+ * {@code @CachePut} and {@code @CacheEvict}. An eviction by another id, or through a
+ * {@code CacheManager}, misses that entry. Put the id into the key, or move a result that
+ * all ids share to another bean.</li>
+ * <li>If a key may contain the id in another way, such as a hash, Cluster Boot logs a
+ * warning, and does not cache the result. The same holds if the key lacks the id while
+ * another bean has a {@code @CachePut} or a {@code @CacheEvict} for single keys of the
+ * same cache. With the id added, an eviction by other code would miss the entry. Begin
+ * the key with the id, in each bean.</li>
+ * </ul>
+ * <h2>Security</h2>
+ * <p>
+ * A check that needs a user, such as {@code @PreAuthorize("hasRole('ADMIN')")}, fails the
+ * start if {@code clusterboot.entities.context} does not list {@code security}. On a
+ * method of {@link EntityLifecycle} or a {@code @Scheduled} method, such a check fails
+ * the start in any case, because these methods can run without a caller.
+ * <p>
+ * If the code of the entity throws an {@code AccessDeniedException} itself, declare it in
+ * the interface. Otherwise it discards the instance, like any other exception.
+ * <h2>The application context</h2>
+ * <p>
+ * If Spring pauses or stops the context without closing it, its entities continue to
+ * answer calls. Only those with {@link #ids} move to other members until the context
+ * starts again.
+ * <p>
+ * With {@code clusterboot.enabled=false}, all entities run in the one process, whatever
+ * their {@link #role}. At a shutdown, they then end before Spring waits for a pool with
+ * {@code await-termination}, so a late call from its tasks fails.
+ * <p>
+ * Code that collects all beans, as with {@code getBeansOfType(Object.class)}, gets a
+ * placeholder for each class of entities, whose methods throw an exception. In a native
+ * image, such code must skip all beans that are not singletons, as
+ * {@code getBeansOfType(type, false, true)} does.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -62,6 +157,7 @@ public @interface ClusterEntity {
 	/**
 	 * The time without calls after which an instance is passivated, such as {@code 30s}.
 	 * It may contain placeholders.
+	 * It does not apply to an id that the {@link #ids} list.
 	 * @return the timeout
 	 */
 	String idleTimeout() default "2m";
@@ -69,6 +165,7 @@ public @interface ClusterEntity {
 	/**
 	 * The time after which a call is interrupted, such as {@code 30s}. Until then it is
 	 * not reported as slow. It may contain placeholders.
+	 * It also applies to a scheduled run, so set it if long runs are normal.
 	 * @return the time; by default {@code clusterboot.watchdog.max-call-time}
 	 */
 	String maxCallTime() default "";
@@ -84,6 +181,23 @@ public @interface ClusterEntity {
 	 * The {@link io.clusterboot.entities.EntityIds} bean that lists the entities that are
 	 * always on. Each has an instance without any call, and is passivated when it leaves
 	 * the list.
+	 * <p>
+	 * A {@code @Scheduled} method of the class runs for each listed id. Runs begin when
+	 * the application has started. They use the threads of calls and not the
+	 * {@code TaskScheduler}, and the {@code TaskDecorator} beans wrap them. At a graceful
+	 * stop no further run begins, and the present one gets the same time as a job.
+	 * <p>
+	 * The method must take no arguments, and return only when its work has ended. The
+	 * application fails to start if it is private or static, returns a future or a
+	 * reactive type, names a {@code scheduler}, or has {@code @SchedulerLock} or
+	 * {@code @OnEachMember}.
+	 * <p>
+	 * An id cannot move during a run. If runs last longer than 10 s, a member that has
+	 * joined may get its share of the ids late, because the move is given up and tried
+	 * again later. For an id that is alone in its shard, that limit is 5 min.
+	 * <p>
+	 * If a rolling update adds this attribute, an id that is still on an old member runs
+	 * only when it is called.
 	 * @return the name of the bean; by default no entity is always on
 	 */
 	String ids() default "";
@@ -100,6 +214,10 @@ public @interface ClusterEntity {
 	 * How many runs of its {@code @Scheduled} methods take place at once on a member,
 	 * such as {@code 4}. The others wait for their turn, and hold up no call. It may
 	 * contain placeholders.
+	 * <p>
+	 * A cron run that still waits for its turn at a graceful move takes place on the next
+	 * member. The log names the default limit at the start. That limit does not apply to
+	 * a data source that routes to several pools.
 	 * @return the number; by default the {@code @Transactional} runs of all types share
 	 * three quarters of their connection pool, and only
 	 * {@code clusterboot.entities.concurrency} limits the others

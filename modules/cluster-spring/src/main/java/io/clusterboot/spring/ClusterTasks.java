@@ -20,8 +20,41 @@ import org.springframework.util.Assert;
  * ClusterTasks.onOneMember("invoices").schedule(registrar, new CronTask(this::send, cron));
  * </pre>
  *
- * If {@code clusterboot.enabled} is {@code false}, it is an ordinary task. Instances are
- * immutable.
+ * If {@code clusterboot.enabled} is {@code false}, and in a test slice, it is an ordinary
+ * task. Instances are immutable.
+ * <h2>Triggers</h2>
+ * <p>
+ * A trigger of your own is asked for the time of each run. That includes a subclass of
+ * Spring's {@code CronTrigger} or {@code PeriodicTrigger}. Only the owner asks it: when
+ * it gets the job and no run is planned, and right after each scheduled run. A change to
+ * the trigger's code therefore applies only after the next run. The job runs at most once
+ * for each time that the trigger returns, and runs do not overlap.
+ * <p>
+ * If the last run took place on another member, {@code lastScheduledExecution()},
+ * {@code lastActualExecution()} and {@code lastCompletion()} of the
+ * {@code TriggerContext} all return the end of that run. After you have cancelled the
+ * task, or after a crash during a run, they return the moment at which the new owner
+ * started.
+ * <ul>
+ * <li>If the trigger returns a time in the past, the job runs at once. If the job is
+ * paused, it does not run, and the trigger is asked again after 5 s.</li>
+ * <li>If the trigger returns {@code null}, the job has no further run on this member. The
+ * next owner asks again, so keep returning {@code null} for a job that is finished.</li>
+ * <li>If the trigger throws an exception, the member logs a warning, and asks again after
+ * 5 s. If it keeps failing or hangs, the job does not run, and is reported as
+ * {@code overdue} after a minute.</li>
+ * <li>If a time passes before the job has its first owner, the job does not run for that
+ * time, unless the trigger still returns it.</li>
+ * <li>If the planned time passes while no member owns the job, the next owner starts the
+ * run late. After a stop of all members, the planned time is forgotten, and the trigger
+ * is asked for a new one.</li>
+ * <li>When daylight saving time begins or ends, the trigger itself must handle a time of
+ * day that is skipped or exists twice.</li>
+ * <li>The trigger normally runs on a thread of the scheduler. If none is free, it is
+ * asked after 50 ms on one of up to four threads named {@code cluster-trigger}, where the
+ * scheduler's {@code TaskDecorator} does not apply. The run starts as soon as the
+ * scheduler has a thread.</li>
+ * </ul>
  */
 public final class ClusterTasks {
 
@@ -86,6 +119,28 @@ public final class ClusterTasks {
 	/**
 	 * Schedules the task, during {@code configureTasks} or at any later time. Only the
 	 * members that have called this method can run it.
+	 * <p>
+	 * The job runs with the schedule that its owner was given. A {@code OneTimeTask}
+	 * occupies its name even after its run, until you cancel it. A later one with the
+	 * same name does not run for as long as the members remember that run.
+	 * <p>
+	 * If you cancel the task on its owner, its schedule starts anew, even if you schedule
+	 * it again unchanged or another member still has it. A cron or trigger run that is
+	 * due before a member has taken the task again is lost, and an initial delay counts
+	 * from the beginning. To schedule it again with another {@link #role role}, first
+	 * wait until its run has ended.
+	 * <p>
+	 * A task that you cancel while no member owns it keeps its planned run. If you
+	 * schedule the same name again later, that run can still take place, late. To rule
+	 * that out, use a new name.
+	 * <p>
+	 * Schedule the tasks that you know at the start in {@code configureTasks}. If a
+	 * restarted replica schedules a task only later, and no other member has that task, a
+	 * run that was due during the restart is lost. If the bean
+	 * {@code applicationEventMulticaster} has an executor, Spring may call
+	 * {@code configureTasks} late, with the same result. In that case, also pass your
+	 * {@code TaskScheduler} to the registrar's {@code setScheduler} before you schedule
+	 * the first task, since Spring may not have chosen a scheduler yet.
 	 * @param registrar the registrar that Spring has passed to the configurer. The task
 	 * runs on its scheduler
 	 * @param task a {@code CronTask}, {@code FixedRateTask}, {@code FixedDelayTask},

@@ -18,6 +18,12 @@ public interface JobRun {
 	 * Returns the run of this thread. If {@code clusterboot.enabled} is {@code false}, a
 	 * method that is neither reactive nor suspending has a local run, which always is the
 	 * owner.
+	 * <p>
+	 * The token of a local run rises with each start of the process. With a fixed rate or
+	 * delay, its due time is its start.
+	 * <p>
+	 * If your code or a test calls the method of a job directly, there is no run. Use
+	 * {@link #find()} in a method that must work then too.
 	 * @return the run
 	 * @throws IllegalStateException if there is none; see {@link #find()}
 	 */

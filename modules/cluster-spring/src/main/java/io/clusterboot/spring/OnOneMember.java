@@ -22,6 +22,75 @@ import java.lang.annotation.Target;
  * call of the method by the application is an ordinary call. A scheduled run can read its
  * {@link JobRun}. If {@code clusterboot.enabled} is {@code false}, each replica does the
  * work.
+ * <h2>What is guarded</h2>
+ * <p>
+ * Only one member makes the scheduled calls, and those of {@code start()} and
+ * {@code stop()}, whichever Java agents, proxies, bean scopes and schedulers you use. The
+ * application does not start in these cases:
+ * <ul>
+ * <li>The annotation is on a method that has neither {@code @Scheduled} nor
+ * {@code @Bean}. For {@code start()} and {@code stop()}, annotate the class or its
+ * {@code @Bean} method.</li>
+ * <li>A scheduled method is {@code @Async}, or returns a {@code Future} or a
+ * {@code CompletionStage}, so that the cluster could not tell when a run is over.</li>
+ * <li>A scheduled method is also a listener, a runner, or an init or destroy method,
+ * which Spring would call on each member. Move that code to a method of its own.</li>
+ * </ul>
+ * <p>
+ * If an annotated class has listeners, or is a runner or a {@code SchedulingConfigurer},
+ * each member runs that code, and logs a warning at the start. Its init and destroy
+ * methods run on each member too. If {@code @EnableScheduling} is missing, the
+ * application starts with a warning, and its jobs do not run.
+ * <h2>Schedules</h2>
+ * <ul>
+ * <li>If several beans have the same scheduled method, each bean is a separate job with
+ * its own runs.</li>
+ * <li>An {@code initialDelay} counts from the start of the first member that runs the job
+ * with this value. Later deployments do not restart the delay, unless they change the
+ * value.</li>
+ * <li>If the owner of a job with a {@code fixedRate} or a {@code fixedDelay} crashes, the
+ * next run keeps its planned time, provided that the interval is a minute or more and the
+ * last run had ended. Otherwise the next owner first waits one full interval, because the
+ * last run may have been a moment ago.</li>
+ * <li>A job that one deployment removes and another restores keeps its schedule for only
+ * one interval. If you restore a job with a {@code fixedDelay} of one hour within that
+ * hour, the delay counts from its last run. If you restore it later, it runs at once, or
+ * after its {@code initialDelay}.</li>
+ * <li>When daylight saving time changes, a frequent cron expression has no runs in the
+ * skipped hour, and runs in both of the doubled hours. An expression is frequent if its
+ * minute field has an asterisk, a step or a range, or if its hour field starts with an
+ * asterisk or {@code 0/}, or covers the whole day. Any other expression runs exactly once
+ * for each time of day that it names.</li>
+ * <li>A job in a {@code @RefreshScope} bean continues in the bean's new instance after a
+ * refresh.</li>
+ * </ul>
+ * <h2>Reactive and suspending methods</h2>
+ * <p>
+ * A method that returns a {@code Mono}, a {@code Flux} or a Kotlin {@code Flow}, or that
+ * suspends, is called anew for each run. The run lasts until the returned work completes,
+ * and occupies a thread of the scheduler for that time. Add a thread to
+ * {@code spring.task.scheduling.pool.size} for each such job that must not delay the
+ * others.
+ * <p>
+ * Where a blocking run would be interrupted because its member shuts down or loses the
+ * leader, a reactive run is cancelled. Its work must then end within 1.5 s, or it can
+ * overlap with a run on the next owner. Cancelling the job's {@code ScheduledTask}
+ * prevents further runs, but does not end a reactive run that is in progress.
+ * <h2>Lifecycle beans</h2>
+ * <ul>
+ * <li>If the bean depends on plain {@code Lifecycle} beans, the member starts those
+ * first. They keep running until the application context stops, even if the annotated
+ * bean moves to another member.</li>
+ * <li>Without a {@link #value}, two beans of one class have the same name, and run on the
+ * same member. If they have different roles, give each its own name, or the application
+ * does not start.</li>
+ * <li>If an annotated {@code FactoryBean} and the object that it creates both implement
+ * {@code Lifecycle}, both are started on the same member, even without a name.</li>
+ * </ul>
+ * <p>
+ * A member gives up its jobs and annotated beans while its application context is paused
+ * or stopped, and other members take over. It remains a member of the cluster, and can
+ * get work again when the context starts.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -31,8 +100,13 @@ public @interface OnOneMember {
 	/**
 	 * The name that the members agree on. It may contain placeholders. Methods and beans
 	 * with the same name run on the same member.
-	 * @return the name; by default that of the class, followed by that of the method if
-	 * the annotation is on a scheduled method
+	 * <p>
+	 * A job is listed under this name, such as {@code invoices}. If the annotation is on
+	 * the class, or several methods share the name, the name of the method is appended,
+	 * as in {@code invoices.send}. If several beans have the method, the name of the bean
+	 * follows in brackets, as in {@code invoices.send[euInvoices]}.
+	 * @return the name; by default the full name of the class, followed by that of the
+	 * method if the annotation is on a scheduled method
 	 */
 	String value() default "";
 
