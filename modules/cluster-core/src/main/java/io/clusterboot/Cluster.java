@@ -30,13 +30,30 @@ public interface Cluster {
 	 * Returns whether this node is the leader in the last published state. After a pause
 	 * of the process or a suspension of the machine, it is not until other members have
 	 * confirmed it.
+	 * <p>
+	 * Do not guard work that must run only once with this method, because nothing stops
+	 * that work when the leader changes. Use {@code @OnOneMember} or a lock.
 	 */
 	default boolean isLeader() {
 		ClusterState state = state();
 		return state.self().equals(state.leader());
 	}
 
-	/** Returns whether this node is the leader of a role in the last published state. */
+	/**
+	 * Returns whether this node is the leader of a role in the last published state. That
+	 * is the reachable UP member with the role that has the lowest address, even if it is
+	 * on standby. If none is UP, a LEAVING one comes first, then a WEAKLY_UP one, a
+	 * JOINING one, and last an EXITING one. While this node knows no leader of the
+	 * cluster, it leads no role.
+	 * <p>
+	 * Unlike {@link ClusterState#roleLeaders()}, this method is not misled by a pause of
+	 * the process. It returns true only if another member has confirmed the state of this
+	 * node within two heartbeat intervals plus 0.5 s (2.5 s by default), or if this node
+	 * reaches no other member.
+	 * <p>
+	 * A role leader is not elected, so two members can each believe that they are it. For
+	 * work that must not be done twice, use {@code @OnOneMember} with a role.
+	 */
 	default boolean isLeader(String role) {
 		ClusterState state = state();
 		return state.self().equals(state.roleLeaders().get(role));
@@ -117,6 +134,9 @@ public interface Cluster {
 	 * each change, in order and always on the same thread. It may block, take a lock,
 	 * call a member or wait for a command. That delays later events for all listeners,
 	 * but never the cluster.
+	 * <p>
+	 * In a Spring application, use an {@code @EventListener} method for a
+	 * {@link ClusterEvent} instead.
 	 * @param listener receives the events; exceptions that it throws are logged
 	 * @return the subscription; close it to receive no more events
 	 */

@@ -5,6 +5,24 @@ package io.clusterboot;
  * thread of the cluster. A slow listener delays other listeners, but never the cluster.
  * If several things change at once, the order is: member events, reachability, primary
  * group, leader, role leaders, metadata, loads.
+ * <p>
+ * A listener may block, take a lock, call a member, wait for a command such as
+ * {@link Cluster#putMetadata}, or close the application. These rules apply:
+ * <ul>
+ * <li>If a listener is busy for {@code clusterboot.watchdog.warn-after}, the log warns
+ * with its class and method, and the health details list the problem. It is not
+ * interrupted, and liveness does not fail.</li>
+ * <li>If more than 1,000 changes wait for a listener, further changes of loads and
+ * metadata are merged, so listeners skip values in between. All other events are kept in
+ * memory.</li>
+ * <li>At a shutdown, jobs and entities move without waiting for a busy listener. The node
+ * then waits up to {@code clusterboot.leave-timeout} for it, and leaves. Meanwhile the
+ * listener can send messages and events, but takes no new lock and calls no entity. Later
+ * events get the rest of that time and another 2 s before beans are destroyed.</li>
+ * <li>If a listener closes the application, the node leaves as usual, but Spring
+ * listeners get no further events. If you need these events, close it from another
+ * thread.</li>
+ * </ul>
  */
 public sealed interface ClusterEvent permits MemberEvent, ReachabilityEvent, LeaderChangedEvent, RoleLeaderChangedEvent,
 		PrimaryGainedEvent, PrimaryLostEvent, MembershipEndedEvent, ForeignClusterDetectedEvent, DowningDecidedEvent,

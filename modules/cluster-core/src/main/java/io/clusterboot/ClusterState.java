@@ -159,7 +159,11 @@ public final class ClusterState {
 		return this.oldest;
 	}
 
-	/** Returns the leader of each role that has one. */
+	/**
+	 * Returns the leader of each role that has one. After a pause of the process, this
+	 * can still name this node although another member has taken over. To find out
+	 * whether this node leads a role now, call {@link Cluster#isLeader(String)}.
+	 */
 	public Map<String, NodeId> roleLeaders() {
 		return this.roleLeaders;
 	}
@@ -189,10 +193,10 @@ public final class ClusterState {
 	}
 
 	/**
-	 * Returns whether singletons and locks wait although there is a leader. That is so if
-	 * the leader owes its majority to expired votes: it cannot exclude that the missing
-	 * seed nodes run the same work. They have to return, or an operator has to
-	 * {@linkplain Cluster#takeOver() take over}.
+	 * Returns whether jobs, locks and entities (the <em>keys</em>) wait although there is
+	 * a leader. That is so if the leader owes its majority to expired votes: it cannot
+	 * exclude that the missing seed nodes run the same work. They have to return, or an
+	 * operator has to {@linkplain Cluster#takeOver() take over}.
 	 */
 	public boolean keysWait() {
 		return this.keysWait;

@@ -3,7 +3,14 @@ package io.clusterboot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Published when the leader or an operator has declared a member DOWN.
+ * Published when the leader or an operator has declared a member DOWN. A member that is
+ * leaving can still be declared DOWN, so this event can follow a
+ * {@link MemberLeavingEvent}.
+ * <p>
+ * A member that is declared DOWN while it still runs receives this event about itself
+ * too, with {@link #isSelf()} true. A leaving member may miss it and only learn of its
+ * removal, so use {@link MembershipEndedEvent} to notice that this node is out of the
+ * cluster.
  *
  * @param member the member
  * @param previousStatus the status that this node saw before, or {@code null}

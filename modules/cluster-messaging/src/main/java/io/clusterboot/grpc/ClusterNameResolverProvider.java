@@ -41,6 +41,12 @@ import org.jspecify.annotations.Nullable;
  * The address of a member is the authority of its connections. With TLS, the certificate
  * of a member must therefore contain the host that it advertises. Safe for use by many
  * threads.
+ * <p>
+ * A channel that Spring Boot creates uses the cluster of its own application, and keeps
+ * its service config unless it comes from Spring gRPC 1.0. To build a channel yourself in
+ * a Spring application, add a parameter of this type to your {@code @Bean} method. Spring
+ * then creates the provider first, which registers the scheme. Without Spring, call
+ * {@code new ClusterNameResolverProvider(cluster).register()} first.
  */
 public final class ClusterNameResolverProvider extends NameResolverProvider implements AutoCloseable {
 

@@ -7,6 +7,8 @@ import java.util.TreeMap;
 /**
  * Describes a {@link MessageHandler} to register: its name, the types of payload that it
  * accepts, and how it runs.
+ * <p>
+ * A Spring application usually declares a handler with {@code @ClusterListener} instead.
  *
  * @param name the name, the same on all members that have it: 1 to 255 characters. Names
  * that begin with {@code clusterboot.} are reserved

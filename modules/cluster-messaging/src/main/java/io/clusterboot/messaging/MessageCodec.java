@@ -4,6 +4,23 @@ import java.lang.reflect.Type;
 
 /**
  * Encodes and decodes payloads of some types. Safe for use by many threads.
+ * <p>
+ * A Spring application needs a bean of this type only for another format than JSON.
+ * Without one, records and other objects are written by a copy of its {@code JsonMapper},
+ * with these rules:
+ * <ul>
+ * <li>The JSON of a sealed type names the subclass by its {@link MessageName} or simple
+ * name, or by its full name if two subclasses share a name. If the mapper can already
+ * read the sealed type, as with {@code @JsonTypeInfo}, that format is used instead.</li>
+ * <li>With {@code fail-on-unknown-properties} or
+ * {@code fail-on-missing-creator-properties}, you can still add and remove fields, but a
+ * renamed field fails with {@code MALFORMED}.</li>
+ * <li>If the mapper omits null or empty values, an omitted field beside an added one
+ * looks like a renaming. The receiver then logs at the level INFO instead of WARN. With
+ * the two settings above, or if a primitive is absent, it refuses such a message.</li>
+ * <li>With {@code fail-on-null-creator-properties}, each component of a record that is
+ * not a primitive is required.</li>
+ * </ul>
  */
 public interface MessageCodec {
 

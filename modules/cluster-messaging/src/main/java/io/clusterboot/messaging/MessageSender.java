@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends messages to handlers on members. This is the part of a {@link Messenger} that
  * routers need. Safe for use by many threads.
+ * <p>
+ * A Spring application usually uses {@code @ClusterExchange} or {@code ClusterTemplate}
+ * instead.
  */
 public interface MessageSender {
 

@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends messages from this node to handlers on members, including this node, and passes
  * received messages to the handlers of this node. Messages arrive at most once, and in
- * order for each pair of sender and receiver. Safe for use by many threads.
+ * order for each pair of sender and handler. Safe for use by many threads.
+ * <p>
+ * This is the API for a node without Spring. A Spring application usually calls other
+ * members through an interface with {@code @ClusterExchange}, or uses
+ * {@code ClusterTemplate} and {@code @ClusterListener}.
  */
 public interface Messenger extends MessageSender, AutoCloseable {
 

@@ -1,7 +1,7 @@
 /**
  * Messages between members. A sender addresses a handler by name on one member, with or
- * without a reply. Delivery is at most once, in order for each pair of members, and all
- * queues are bounded. Start with {@code Messenger}.
+ * without a reply. Delivery is at most once, in order for each sender and handler, and
+ * all queues are bounded. Start with {@code Messenger}.
  */
 @NullMarked
 package io.clusterboot.messaging;

@@ -8,7 +8,8 @@ import io.clusterboot.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers of several members to one request.
+ * The answers of several members to one request. An unreachable member is not asked, and
+ * is among the failures with the reason {@code NOT_CONNECTED}.
  *
  * @param answers the answers by member, null for an empty one
  * @param failures why the other members did not answer:

@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  * The messages of one thread to one routee arrive in order, including those that waited
  * for the first routee. Only an ask that is repeated may be overtaken. Safe for use by
  * many threads.
+ * <p>
+ * This is the API for a node without Spring. A Spring application usually calls other
+ * members through an interface with {@code @ClusterExchange}, or injects a
+ * {@code ClusterRouter}.
  */
 public final class Router implements AutoCloseable {
 

@@ -32,6 +32,8 @@ import io.clusterboot.messaging.HandlerRegistration;
  * already sent to it. A worker also starts with its first message, because the sender may
  * know the assignment earlier than this member. For a short time, two members may run the
  * same worker: it is not a singleton.
+ * <p>
+ * A Spring application creates a pool with {@code ClusterRouterFactory}.
  */
 public final class WorkerPool implements AutoCloseable {
 

@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node of a cluster in an application without Spring. It looks for its cluster as soon
  * as it is started, and leaves it when it is closed.
+ * <p>
+ * A Spring Boot application does not need this class, because the starter creates its
+ * node.
  */
 public final class ClusterNode implements AutoCloseable {
 

@@ -25,6 +25,37 @@ import io.clusterboot.routing.RoutingStrategy;
  * Every member that has a bean that implements the interface serves it.
  * {@link ImportClusterServices @ImportClusterServices} adds a client bean that calls
  * these members. Attributes of a method override those of the interface.
+ * <p>
+ * A method can return its answer, an {@code Optional}, a {@code CompletableFuture}, a
+ * {@code Mono} or a {@code Flux}. Arguments and answers may be null. A {@code Mono} or
+ * {@code Flux} makes a new call for each subscription. The service produces up to 128
+ * elements more than the caller has received.
+ * <p>
+ * If the implementation throws an exception that the method declares, a blocking call
+ * throws a new one of that class with the same message. The class needs a constructor
+ * that takes only a {@code String}. A subclass arrives as the closest declared class, or
+ * as itself if a declared sealed class permits it. Any other exception arrives as a
+ * {@link io.clusterboot.messaging.HandlerFailedException HandlerFailedException}, also
+ * one that only {@code throws Exception} or {@code throws RuntimeException} covers.
+ * <p>
+ * The interface can inherit its methods from a generic one, but must fix the type
+ * arguments. A wildcard or an unresolved type variable is read from JSON as its bound, so
+ * {@code List<? extends Parcel>} is read as {@code List<Parcel>}. A member logs a warning
+ * when it creates the implementation or the client of an interface whose parameters or
+ * answers cannot be read, such as an interface that is not sealed. It does not check the
+ * fields inside your classes.
+ * <p>
+ * In Kotlin, a method can be a {@code suspend} function, or return a {@code Flow}:
+ * <ul>
+ * <li>To receive an exception of your own class from a {@code suspend} function, declare
+ * it with {@code @Throws} on the method of the interface.</li>
+ * <li>A call does not block the thread of the caller, unless it waits for room in a queue
+ * because of {@code clusterboot.messaging.when-full=block}.</li>
+ * <li>If the calling coroutine is cancelled or the call times out, the coroutine in the
+ * service is cancelled too, at the latest 5 s after the timeout.</li>
+ * <li>The caller gets the elements of a {@code Flow} as they are produced, and the
+ * service gets up to 192 elements ahead. The elements must not be null.</li>
+ * </ul>
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -52,7 +83,12 @@ public @interface ClusterExchange {
 
 	/**
 	 * The name of a router in {@code clusterboot.routers}. Its settings apply in place of
-	 * a role and a strategy, except for its handler.
+	 * a role and a strategy, except for its handler. Do not combine it with
+	 * {@link #role()} or {@link #strategy()} in one annotation.
+	 * <p>
+	 * If a member is lost before it answers, only {@linkplain #idempotent() idempotent}
+	 * calls are repeated: on as many further members as the {@code retries} of the router
+	 * allow, or on two if that is 0.
 	 * @return the name; by default no router is used
 	 */
 	String router() default "";
@@ -74,6 +110,9 @@ public @interface ClusterExchange {
 	 * Whether calls go to the one started instance of a bean that has
 	 * {@link OnOneMember @OnOneMember} on its class. They then wait while it moves to
 	 * another member, and their default timeout is at least 15 s.
+	 * <p>
+	 * The application does not start if the implementation lacks that annotation. With
+	 * {@code false}, calls reach each instance, started or not, without a warning.
 	 * @return true or false. By default, calls reach the bean on each member, and one
 	 * with {@code @OnOneMember} causes a warning
 	 */

@@ -20,6 +20,10 @@ import org.springframework.beans.factory.DisposableBean;
  *
  * There is a bean for each router in {@code clusterboot.routers}.
  * {@link ClusterRouterFactory} creates further ones. Safe for use by many threads.
+ * <p>
+ * The usual way to call another member is an interface with
+ * {@link ClusterExchange @ClusterExchange}, which can name a strategy or a router too.
+ * Use this class to send to a {@link ClusterListener @ClusterListener} or to a pool.
  */
 public class ClusterRouter extends RouterTarget implements DisposableBean {
 

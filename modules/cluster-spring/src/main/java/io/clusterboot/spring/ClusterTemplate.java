@@ -31,9 +31,15 @@ import org.springframework.beans.factory.DisposableBean;
  * cluster.anyMember("pricing").withTimeout(Duration.ofSeconds(1)).ask("quotes", request, Quote.class);
  * </pre>
  *
- * A message arrives at most once. Messages from one member to another arrive in order.
- * Safe for use by many threads. It keeps a router for each role and handler that is used,
- * so their names should be from a fixed set.
+ * To call another member through an interface, which is the usual way, use
+ * {@link ClusterExchange @ClusterExchange}. To notify all members, publish a
+ * {@link ClusterWide @ClusterWide} event. Use this class to address a specific member, to
+ * send a message without an answer, or to collect the answers of all members.
+ * <p>
+ * A message is handled at most once, unless it is an
+ * {@linkplain MemberTarget#idempotent() idempotent} ask. Messages from one member to one
+ * handler arrive in order. Safe for use by many threads. It keeps a router for each role
+ * and handler that is used, so their names should be from a fixed set.
  */
 public class ClusterTemplate implements DisposableBean {
 
@@ -89,7 +95,11 @@ public class ClusterTemplate implements DisposableBean {
 	}
 
 	/**
-	 * Select a specific member.
+	 * Select a specific member. A message cannot go to another one, so it waits up to
+	 * {@code clusterboot.messaging.connect-timeout} for a connection, and is then given
+	 * up. An ask then fails with {@link Reason#NOT_CONNECTED}, or with
+	 * {@link Reason#TIMEOUT} if its own timeout ends first, as it usually does with the
+	 * defaults.
 	 * @param address the address of the member
 	 * @return the target
 	 */

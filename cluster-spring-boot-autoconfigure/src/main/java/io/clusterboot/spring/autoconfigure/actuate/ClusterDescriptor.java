@@ -63,12 +63,13 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * there was none
  * @param expiredVoters the seed nodes that are not in this group and whose votes have
  * expired
- * @param keysWait whether singletons and locks wait although there is a leader
+ * @param keysWait whether jobs, locks and entities wait although there is a leader,
+ * because seed nodes are missing that might still be running them
  * @param keysWaitReason the cause of that wait and its remedy; null if they do not wait
  * @param uncallable the reachable members to which this node cannot connect for messages
  * @param problems the problems of this node, and then those of the other members
- * @param keysDelay why free keys wait for former owners, and how long; null if they do
- * not
+ * @param keysDelay why jobs, locks and entities wait until their former owners have
+ * certainly stopped, and how long; null if they do not
  * @param nameConflicts describes the names that applications use for different code; null
  * if there are none
  */
@@ -221,7 +222,8 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 	 * A description of a member.
 	 *
 	 * @param address its address
-	 * @param incarnation its incarnation, in decimal
+	 * @param incarnation its incarnation, as a decimal string, because JavaScript cannot
+	 * represent a number of 64 bits
 	 * @param status its status
 	 * @param reachable whether it is reachable
 	 * @param roles its roles

@@ -59,6 +59,33 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * With {@code management.endpoint.cluster.access=unrestricted}, it also has operations
  * that make a member leave, declare a member DOWN, make the group of this node the
  * primary one, move a singleton, or run, pause and resume a job.
+ * <p>
+ * Likely credentials are masked in the metadata, in the exception messages of jobs,
+ * entities and the queries for their ids and deadlines, in the id of a failing entity, in
+ * {@code problems}, in {@code blockedBy} and in the history. The health indicator masks
+ * its details in the same way. To mask more, declare a {@link SanitizingFunction} bean.
+ * For example, {@code sanitizeValue().ifKeyEquals("clusterboot.job.failure")} hides the
+ * exception messages of jobs and entities, here and in the health indicator.
+ * <p>
+ * The answers have these limits:
+ * <ul>
+ * <li>The problems of other members are up to 5 s old, or 15 s in a cluster of fifty, and
+ * disappear 10 s after the last report of their member. A node lists up to 10 for each
+ * other member, cut at 1,000 characters. If many members have a problem of one type, it
+ * lists only five of them.</li>
+ * <li>Up to 10 conflicts of names are listed, and the log has the others. Members compare
+ * only the first 100 tasks that each process schedules.</li>
+ * <li>Requests for caches and entities wait up to 2 s for the other members. They can be
+ * sent to a member that lacks the cache or the entity type. Of the last exception of a
+ * failing entity, the first 200 characters are shown.</li>
+ * <li>The services lack the handlers of a member whose release does not announce them, or
+ * whose list has not arrived yet. A member whose own metadata takes half of the room for
+ * metadata does not publish the name of its application, and is listed under the name of
+ * the cluster.</li>
+ * <li>The history keeps up to 100 {@code rejected} entries, and records a node that is
+ * rejected repeatedly only every 10 min. The meter {@code clusterboot.joins.rejected}
+ * counts all attempts.</li>
+ * </ul>
  */
 @Endpoint(id = "cluster", defaultAccess = Access.READ_ONLY)
 public class ClusterEndpoint {
