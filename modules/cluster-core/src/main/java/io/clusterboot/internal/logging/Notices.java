@@ -14,9 +14,9 @@ import org.slf4j.event.Level;
 /**
  * Writes the log lines whose cause can repeat in any number. A notice has an id such as
  * {@code messaging.handler-failed}, whose first part names its {@link Loggers logger}.
- * The id ends the line, and the page "Troubleshooting" explains it. Of one id, level and
- * subject, one line is written in an interval, and the next one states how many were
- * suppressed. Thread-safe.
+ * The id ends the line, and the page "Troubleshooting" lists it under its symptom. The
+ * line itself says what to do. Of one id, level and subject, one line is written in an
+ * interval, and the next one states how many were suppressed. Thread-safe.
  */
 public final class Notices {
 
