@@ -29,7 +29,10 @@ grpcPort: 0
 
 networkPolicy:
   enabled: true
-  # Admits the tunnel and the probes of Istio's ambient mode, and adds an AuthorizationPolicy for the tunnel.
+  # Admits the probes of Istio's ambient mode, and its tunnel on port 15008. A NetworkPolicy cannot see the ports inside
+  # that tunnel, so the chart also adds an AuthorizationPolicy that protects the ports 7946 and 8081. That policy needs
+  # Istio 1.22 or later. It ignores extraIngress, and leaves all other ports open to the mesh. If you need other rules,
+  # set "enabled" to false, and write the NetworkPolicy and the AuthorizationPolicy yourself.
   istioAmbient: false
   # Further rules, as in spec.ingress of a NetworkPolicy
   extraIngress: []
@@ -48,6 +51,8 @@ preStopSeconds: 0
 terminationGracePeriodSeconds: 90
 
 # clusterboot.timeout-factor, from 1 to 10, for the application and the lighthouses. It also extends the liveness probe.
+# CLUSTERBOOT_TIMEOUTFACTOR in "env" extends the probe too if it is a number, but the lighthouses do not get it.
+# A factor that you set elsewhere, such as with valueFrom, in your image or in JAVA_TOOL_OPTIONS, does neither.
 # timeoutFactor: 4
 
 # clusterboot.former-timeout-factor for the same pods. Set it while you lower timeoutFactor, and remove it afterwards.
@@ -64,6 +69,11 @@ prometheusOperator:
   labels: {}
 
 # Further environment variables of the application, as in a pod. Each replaces the chart's variable of the same name.
+#
+# The output of "helm template" lists a replaced variable twice, and the last entry counts.
+# "kubectl apply --server-side" refuses that, so render for it with Helm 4 and --dry-run=server.
+# Installed pods also list the variable twice with Helm 3, or if they did so before. To change them to a server-side
+# apply, remove the earlier entry with "kubectl patch --type=json", and upgrade with Helm 4 and --server-side=true.
 env: []
 
 resources:
