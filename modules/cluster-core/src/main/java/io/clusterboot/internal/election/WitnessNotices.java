@@ -60,7 +60,8 @@ public final class WitnessNotices {
 
 	static String silentWithSeedNodes(LeaseResult.Failed failure) {
 		return "The witness does not answer while a seed node is missing: " + failure.reason()
-				+ ". There is no leader until one of them is back or you use the take-over operation";
+				+ ". There is no leader until one of them is back or you use the take-over operation. "
+				+ "Use that operation only if all nodes outside this group have ended";
 	}
 
 	static String bridged(LeaseResult.Failed failure, long millis, boolean hasDeputies) {

@@ -146,7 +146,7 @@ public final class Watchdog implements AutoCloseable {
 				failure = null;
 				if (previous != null) {
 					this.notices.log(Level.ERROR, "membership.watchdog-failed", "", "A check of the watchdog failed. "
-							+ "The checks continue. Report a bug unless the heap was full",
+							+ "The checks continue. Report a bug unless the cause is an OutOfMemoryError",
 							previous);
 				}
 				check(last);

@@ -171,7 +171,7 @@ public final class ApplicationListeners {
 			}
 			catch (Throwable ex) {
 				Loggers.MEMBERSHIP.error("A task of the event thread failed. The thread continues. "
-						+ "Report a bug, and restart the application if this repeats", ex);
+						+ "Restart the application if this repeats, and report a bug unless the cause is an OutOfMemoryError", ex);
 			}
 		}
 	}

@@ -134,7 +134,8 @@ public final class SharedState<T> implements AutoCloseable {
 			.log(lasting ? Level.WARN : Level.DEBUG, "membership.state-unsent", this.handler,
 					"Another member does not show the " + this.handler.substring(this.handler.indexOf('.') + 1)
 							+ " of this node: " + failure.getMessage()
-							+ (lasting ? ". Only the display is affected. For it, that property must be at least 32 KB" : ""),
+							+ (lasting ? ". Only the display is affected, and the endpoint of this node has the data. "
+									+ "Raise that property to at least 32 KB" : ""),
 					null);
 		return "";
 	}

@@ -308,7 +308,7 @@ final class Inbox<T> {
 		this.counters.failed.increment();
 		this.runtime.notices.log(Level.WARN, "messaging.topic-listener-failed", this.topic, "A listener of topic '"
 				+ this.topic + "' failed on a message of " + publisher.address() + ": " + failure
-				+ ". The listener is not called again for it", failure);
+				+ ". The listener is not called again for that message", failure);
 	}
 
 	private final class Subscriber implements TopicSubscription {

@@ -176,7 +176,7 @@ final class EntityWorkers {
 
 	void onInternalFailure(Throwable failure) {
 		this.runner.notices.log(Level.ERROR, "entities.task-failed", "", "A task of the entities failed: " + failure
-				+ ". Report this as a bug, and restart the application if it repeats",
+				+ ". Restart the application if this repeats, and report a bug unless the cause is an OutOfMemoryError",
 				failure);
 	}
 

@@ -194,7 +194,7 @@ final class TurnRunner {
 			String detail = shorten(
 					turn.mailbox() + " was called, but the result of " + call + " cannot be encoded: " + ex);
 			this.notices.log(Level.WARN, "entities.result-unsent", call.type().name(), detail
-					+ ". Its changes stand, so do not repeat the call unless it may run twice. Return a type "
+					+ ". The changes of the call stand, so do not repeat it unless it may run twice. Return a type "
 					+ "that can be sent, such as a record", ex);
 			return new Reply.Undelivered(Reason.ANSWER_LOST, detail, true);
 		}

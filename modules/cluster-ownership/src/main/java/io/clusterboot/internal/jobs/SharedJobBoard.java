@@ -370,7 +370,8 @@ final class SharedJobBoard implements AutoCloseable {
 			}
 			catch (RuntimeException ex) {
 				Loggers.OWNERSHIP.warn("Could not update the state of jobs. The jobs themselves continue, "
-						+ "but the endpoint may show an outdated state. Report this as a bug", ex);
+						+ "but the endpoint may show an outdated state. "
+						+ "Unless your own code has thrown the exception, report this as a bug", ex);
 			}
 		};
 	}

@@ -96,7 +96,7 @@ public final class Timetable {
 					+ "' is recorded for " + latest
 					+ ", which is in the future. The clock of a member is wrong, or was. The next run is due at "
 					+ due
-					+ ". Up to three cron runs may be left out. Synchronize the clocks of all machines");
+					+ ". A cron job may leave out up to three runs. Synchronize the clocks of all machines");
 		}
 		return due;
 	}

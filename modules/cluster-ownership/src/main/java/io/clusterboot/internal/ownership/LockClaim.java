@@ -213,7 +213,7 @@ public final class LockClaim implements ClaimListener {
 			this.runtime.notices()
 				.warn("ownership.lock-lost", "Lock '" + this.name + "' is lost, because "
 						+ this.runtime.causeOfLoss(ClaimKind.LOCK, this.name.text())
-				+ ". Another member can get the lock. Check whether the work under it is complete, and "
+				+ ". Check whether the work under the lock is complete, and "
 				+ "whether it has overlapped with the next holder");
 		}
 		this.runtime.afterSession(this.onChange);

@@ -405,8 +405,8 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 		@Override
 		public void onLost() {
 			Loggers.OWNERSHIP.warn("'{}' must stop on this member, because {}. "
-					+ "Another member takes over. Check whether the work is complete, and whether it has "
-					+ "overlapped with that member", SingletonClaim.this.key,
+					+ "Check whether its work is complete, and whether it has "
+					+ "overlapped with the next owner", SingletonClaim.this.key,
 					SingletonClaim.this.runtime.causeOfLoss(ClaimKind.SINGLETON, SingletonClaim.this.key));
 			lose();
 			// after the command down, the other members come first

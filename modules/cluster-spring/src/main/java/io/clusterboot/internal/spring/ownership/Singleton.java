@@ -120,7 +120,7 @@ final class Singleton implements KeyOwner {
 		if (running > 0) {
 			Loggers.OWNERSHIP.warn(
 					"Calls still run while their singleton stops: '{}', {} calls. They may overlap the next instance, unless stop() ends them. "
-							+ "Let it end such calls, or shorten them",
+							+ "Let stop() end such calls, or shorten them",
 					this.name, running);
 		}
 		List<OwnedBean> beans = beansByPhase();

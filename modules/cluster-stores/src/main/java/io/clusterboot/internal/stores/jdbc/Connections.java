@@ -252,8 +252,8 @@ public final class Connections implements AutoCloseable {
 			if (this.warningDue.getAndSet(false)) {
 				Loggers.MEMBERSHIP.warn(
 						"The witness has no connection of its own: {}. If the application exhausts the "
-								+ "pool, jobs and locks may stop. Declare a DataSource with @WitnessDataSource or, "
-								+ "if the database has refused the connection, let it accept two for each node "
+								+ "pool, jobs and locks may stop. Declare a DataSource with @WitnessDataSource for the same database or, "
+								+ "if that database has refused the connection, let it accept two connections for each node "
 								+ "in addition to the pool",
 						reason);
 			}

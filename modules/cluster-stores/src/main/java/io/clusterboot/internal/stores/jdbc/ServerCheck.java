@@ -101,7 +101,8 @@ final class ServerCheck {
 		this.notices
 			.warnOnce("membership.witness-unsupported", "", "The witness runs on a database that is not supported: "
 					+ product + ". It votes, but two members can lead if the clocks of its servers differ. "
-					+ "Give it PostgreSQL, MariaDB or MySQL with @WitnessDataSource, or let seed nodes or Kubernetes vote");
+					+ "Give it PostgreSQL, MariaDB or MySQL with @WitnessDataSource, or let seed nodes or Kubernetes vote. "
+					+ "Stop all nodes before that change");
 	}
 
 	/**
