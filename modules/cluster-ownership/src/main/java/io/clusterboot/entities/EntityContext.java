@@ -16,6 +16,10 @@ public interface EntityContext {
 	 * instance on another member. Instances that follow each other on one member may have
 	 * the same token, so let your database reject only lower ones. Store it with the
 	 * state before you read that state.
+	 * <p>
+	 * A member that freezes in a transaction keeps its row locks, and so blocks the new
+	 * instance. Let the database end idle transactions, as with
+	 * {@code idle_in_transaction_session_timeout} of PostgreSQL.
 	 */
 	long token();
 

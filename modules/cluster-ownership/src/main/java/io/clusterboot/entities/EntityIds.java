@@ -58,6 +58,10 @@ public interface EntityIds {
 	 * partition runs until it has stopped. A rollback of the deployment works in the same
 	 * way.
 	 * <p>
+	 * During an update that changes the size, the old members that remain must be able to
+	 * carry the whole load. Do not keep a canary running with another size, because it
+	 * can get all partitions after a failure of the older members.
+	 * <p>
 	 * To check that all members have the same size, look at {@code locks} in
 	 * {@code /actuator/cluster}. Each member with a range holds a lock whose name has the
 	 * type and the size, and begins like {@code clusterboot.range/FeedImporter/16/}.

@@ -13,10 +13,17 @@ import java.time.Duration;
  * up to 3.5 s to learn whether the lock is still held.
  * <p>
  * The same applies to a lock of {@code acquire}, {@code tryAcquire} or the
- * {@code LockRegistry} that is still open at the commit, unless
- * {@code clusterboot.locks.check-open-locks} is false. But a transaction that begins
- * after the loss has interrupted the thread, or after {@link #isHeld} has returned false,
- * commits, so that you can record the failure.
+ * {@code LockRegistry} that is still open at the commit, as when you take it around a
+ * transaction whose manager is a bean. But a transaction that begins after the loss has
+ * interrupted the thread, or after {@link #isHeld} has returned false, commits, so that
+ * you can record the failure. If your open locks do not guard what the transactions
+ * write, set {@code clusterboot.locks.check-open-locks=false}.
+ * <p>
+ * The watchdog reports a lock as slow if it is held for longer than
+ * {@code clusterboot.watchdog.warn-after}. That time starts again with each call of
+ * {@link #isHeld}. A lock that the thread of a job holds is not slow before the run
+ * itself. A lock of ShedLock is slow after half of its {@code lockAtMostFor}, if that is
+ * later.
  */
 public interface ClusterLock extends AutoCloseable {
 
@@ -43,6 +50,10 @@ public interface ClusterLock extends AutoCloseable {
 	 * {@code clusterboot.watchdog.max-hold-time}. Until then it is not reported as slow.
 	 * Afterwards its holder is notified as of a loss, but the lock stays until it is
 	 * closed.
+	 * <p>
+	 * For a lock from Spring Integration's {@code LockRegistry}, the time of the property
+	 * starts again with each {@code tryLock} of the holder, so a
+	 * {@code LockRegistryLeaderInitiator} is not interrupted.
 	 * @param time a positive time; {@code ChronoUnit.FOREVER.getDuration()} for no limit
 	 */
 	default void setMaxHoldTime(Duration time) {
@@ -60,6 +71,11 @@ public interface ClusterLock extends AutoCloseable {
 	 * unless you have closed the same lock in the outer one too. Meanwhile, the same
 	 * thread can acquire the lock again without waiting, and gets the same token. A
 	 * shutdown of the member waits for the transaction.
+	 * <p>
+	 * Time limits such as {@link #setMaxHoldTime} and ShedLock's {@code lockAtMostFor} do
+	 * not apply after the close, so give a transaction that might hang a timeout of its
+	 * own. In a {@code @Transactional} test, the lock stays until the transaction of the
+	 * test ends, so another thread of the test cannot get it before.
 	 */
 	@Override
 	void close();

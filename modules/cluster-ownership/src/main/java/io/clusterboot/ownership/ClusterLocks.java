@@ -59,6 +59,25 @@ import org.jspecify.annotations.Nullable;
  * Integration accepts both, and its {@code LockProvider} for ShedLock accepts longer
  * names. In the log and the endpoint, a longer name appears as its first 255 characters,
  * {@code #} and the SHA-256 hash of the name in UTF-16BE.
+ * <h2>The registry for Spring Integration</h2>
+ * <p>
+ * The cluster's {@code LockRegistry} keeps nothing for a released lock, and renews held
+ * locks itself. It is therefore neither an {@code ExpirableLockRegistry} nor a
+ * {@code RenewableLockRegistry}. Remove your calls of {@code expireUnusedOlderThan} and
+ * {@code renewLock}.
+ * <p>
+ * Its locks throw a {@code CannotAcquireLockException} in these cases:
+ * <ul>
+ * <li>You call {@code lock()} or {@code tryLock()} before the cluster has started, as in
+ * a method with {@code @PostConstruct}.</li>
+ * <li>The member leaves the cluster while {@code lock()} waits.</li>
+ * <li>In a transaction, {@code lock()} has waited for
+ * {@code clusterboot.locks.deadlock-timeout}, even if the holder is only slow.</li>
+ * </ul>
+ * <p>
+ * If the lock was lost before {@code unlock()}, that method throws a
+ * {@code ConcurrentModificationException}, because another thread may have changed what
+ * the lock protects.
  * <h2>Without a cluster</h2>
  * <p>
  * With {@code clusterboot.enabled=false}, this bean excludes only the threads of its own

@@ -2,6 +2,9 @@ package io.clusterboot.ownership;
 
 /**
  * The claim of this member to a key.
+ * <p>
+ * In a Spring application, {@code @OnOneMember} on a scheduled method or a lifecycle bean
+ * is the usual way to run work on one member, and needs no claim.
  */
 public interface KeyClaim extends AutoCloseable {
 

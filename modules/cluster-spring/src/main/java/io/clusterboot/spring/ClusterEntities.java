@@ -15,6 +15,10 @@ import io.clusterboot.messaging.UndeliveredException;
  * Entities start only after Spring has created all beans, so a blocking call from a
  * constructor or a {@code @PostConstruct} method fails during the start. Make the call
  * from an {@code ApplicationRunner}.
+ * <p>
+ * After a crash of all members, no entity runs until any old owner must have stopped.
+ * Once the members know when this wait will end, a call whose timeout is too short for it
+ * fails early. Keep trying, because the wait can end sooner.
  * <h2>Exceptions</h2>
  * <p>
  * The caller gets an exception of the entity as its own class only if the method of the

@@ -49,6 +49,9 @@ import org.springframework.stereotype.Component;
  * listener, a job or a controller, because Spring would call it without an id and during
  * other calls. It fails too if the class has {@code @Async}, or has {@code @Scheduled}
  * without {@link #ids}.
+ * <p>
+ * A member runs up to 16 types of entities, and fails to start with more. Combine some
+ * types, or spread them with {@link #role}.
  * <h2>Rollbacks</h2>
  * <p>
  * A rollback does not restore the fields, so it can discard the instance when the call
@@ -182,6 +185,9 @@ public @interface ClusterEntity {
 	 * always on. Each has an instance without any call, and is passivated when it leaves
 	 * the list.
 	 * <p>
+	 * If you call an id that is not listed, it gets an instance like an ordinary entity,
+	 * which runs no {@code @Scheduled} method.
+	 * <p>
 	 * A {@code @Scheduled} method of the class runs for each listed id. Runs begin when
 	 * the application has started. They use the threads of calls and not the
 	 * {@code TaskScheduler}, and the {@code TaskDecorator} beans wrap them. At a graceful
@@ -191,6 +197,9 @@ public @interface ClusterEntity {
 	 * application fails to start if it is private or static, returns a future or a
 	 * reactive type, names a {@code scheduler}, or has {@code @SchedulerLock} or
 	 * {@code @OnEachMember}.
+	 * <p>
+	 * A {@code fixedRate} that is behind by several periods makes up for one run, whereas
+	 * that of a job catches up for up to a minute.
 	 * <p>
 	 * An id cannot move during a run. If runs last longer than 10 s, a member that has
 	 * joined may get its share of the ids late, because the move is given up and tried

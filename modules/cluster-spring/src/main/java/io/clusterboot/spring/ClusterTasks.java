@@ -20,8 +20,16 @@ import org.springframework.util.Assert;
  * ClusterTasks.onOneMember("invoices").schedule(registrar, new CronTask(this::send, cron));
  * </pre>
  *
+ * The usual way is {@link OnOneMember @OnOneMember} on a {@code @Scheduled} method, so
+ * use this class only if your code schedules the task.
+ * <p>
  * If {@code clusterboot.enabled} is {@code false}, and in a test slice, it is an ordinary
  * task. Instances are immutable.
+ * <p>
+ * An application can have up to 5,000 schedules, including those of annotated methods.
+ * With more, the start fails, or {@link #schedule} throws an exception. Each name also
+ * makes the start and each run a little slower, so if you have more than a few hundred
+ * tenants, let one task work for several.
  * <h2>Triggers</h2>
  * <p>
  * A trigger of your own is asked for the time of each run. That includes a subclass of
@@ -29,6 +37,10 @@ import org.springframework.util.Assert;
  * it gets the job and no run is planned, and right after each scheduled run. A change to
  * the trigger's code therefore applies only after the next run. The job runs at most once
  * for each time that the trigger returns, and runs do not overlap.
+ * <p>
+ * When the job moves, the next owner keeps the planned time. Compute the next time from
+ * the {@code TriggerContext} or the clock, and not from a field of your trigger, because
+ * the next owner's trigger lacks that value.
  * <p>
  * If the last run took place on another member, {@code lastScheduledExecution()},
  * {@code lastActualExecution()} and {@code lastCompletion()} of the

@@ -54,6 +54,8 @@ import org.springframework.context.ApplicationEvent;
  * throws an {@code UndeliveredException} at once, so your transaction rolls back. If you
  * catch that exception and commit, or if an {@code ErrorHandler} of the multicaster
  * catches it, the other members get a gap instead of the event.</li>
+ * <li>If Spring does not know the outcome of a transaction, as when the commit itself
+ * fails, the other members get a gap instead of its events.</li>
  * <li>If a listener that runs after a commit or a rollback calls a {@code @Transactional}
  * method, give that method the propagation {@code REQUIRES_NEW}. Otherwise it joins the
  * transaction that has already ended, and the other members get a gap instead of the
@@ -64,6 +66,22 @@ import org.springframework.context.ApplicationEvent;
  * outer transaction commits, the events of both are sent, because Spring does not report
  * the nested rollback. Publish such events after the nested transaction has
  * succeeded.</li>
+ * </ul>
+ * <h2>The hook on Reactor</h2>
+ * <p>
+ * So that a plain {@code publishEvent} can see a reactive transaction, a hook wraps the
+ * operators of Reactor in the JVM, including those of libraries. It also lets a direct
+ * {@code Cache.evict} wait for the transaction. Wrapped operators take more time and
+ * stack, because Reactor cannot fuse them. The property
+ * {@code clusterboot.transactions.reactor-hook} chooses the operators:
+ * <ul>
+ * <li>If it is not set, none is wrapped, unless the application has both a reactive
+ * transaction manager and a {@code @ClusterWide} type. Then all are wrapped but those of
+ * long chains, as from {@code then} or {@code concatWith} in a loop. A deep recursion
+ * overflows the stack sooner.</li>
+ * <li>With {@code false}, none is wrapped.</li>
+ * <li>With {@code true}, all are wrapped. A chain of about 2,000 operators then overflows
+ * the stack.</li>
  * </ul>
  * <h2>Content</h2>
  * <p>

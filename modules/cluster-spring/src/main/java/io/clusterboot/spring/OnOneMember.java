@@ -52,6 +52,8 @@ import java.lang.annotation.Target;
  * next run keeps its planned time, provided that the interval is a minute or more and the
  * last run had ended. Otherwise the next owner first waits one full interval, because the
  * last run may have been a moment ago.</li>
+ * <li>If a deployment changes a {@code fixedRate} or a {@code fixedDelay}, the new
+ * interval counts from the last run of the job.</li>
  * <li>A job that one deployment removes and another restores keeps its schedule for only
  * one interval. If you restore a job with a {@code fixedDelay} of one hour within that
  * hour, the delay counts from its last run. If you restore it later, it runs at once, or
@@ -61,6 +63,10 @@ import java.lang.annotation.Target;
  * minute field has an asterisk, a step or a range, or if its hour field starts with an
  * asterisk or {@code 0/}, or covers the whole day. Any other expression runs exactly once
  * for each time of day that it names.</li>
+ * <li>A scheduled run that becomes due during an extra one from {@code clusterctl run}
+ * starts after the extra one.</li>
+ * <li>A paused job with only an {@code initialDelay} does not lose its single run, which
+ * waits until you resume the job.</li>
  * <li>A job in a {@code @RefreshScope} bean continues in the bean's new instance after a
  * refresh.</li>
  * </ul>
