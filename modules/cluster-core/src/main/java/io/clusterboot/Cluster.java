@@ -12,6 +12,10 @@ import java.util.function.Consumer;
  * The future of a command completes after the listeners have received its events, unless
  * they lag by half a second, or a listener has given the command. Its stages may block,
  * and may run at the same time as listeners and as the stages of other commands.
+ * <p>
+ * If a Spring application declares its own bean of this type, that bean must open its
+ * port and join the cluster. Cluster Boot still publishes its events, and makes it leave
+ * at shutdown.
  */
 public interface Cluster {
 
@@ -45,6 +49,9 @@ public interface Cluster {
 	 * on standby. If none is UP, a LEAVING one comes first, then a WEAKLY_UP one, a
 	 * JOINING one, and last an EXITING one. While this node knows no leader of the
 	 * cluster, it leads no role.
+	 * <p>
+	 * Addresses are compared by their hosts as text, and then by their ports, so
+	 * {@code 10.0.0.10:7946} is lower than {@code 10.0.0.9:7946}.
 	 * <p>
 	 * Unlike {@link ClusterState#roleLeaders()}, this method is not misled by a pause of
 	 * the process. It returns true only if another member has confirmed the state of this

@@ -5,6 +5,8 @@ import io.grpc.netty.NettyChannelBuilder;
 /**
  * Callback interface that can be implemented by beans wishing to customize the gRPC
  * channels to other members of the cluster.
+ * <p>
+ * A bean of this type makes calls and locks slower.
  */
 @FunctionalInterface
 public interface ClusterChannelCustomizer {

@@ -5,6 +5,9 @@ import io.grpc.netty.NettyServerBuilder;
 /**
  * Callback interface that can be implemented by beans wishing to customize the gRPC
  * server on which this node listens for other members of the cluster.
+ * <p>
+ * The cluster has its own gRPC server, so the settings and interceptors of Spring's gRPC
+ * server do not apply to it. A bean of this type makes calls and locks slower.
  */
 @FunctionalInterface
 public interface ClusterServerCustomizer {

@@ -12,6 +12,11 @@ import java.lang.reflect.Type;
  * <li>The JSON of a sealed type names the subclass by its {@link MessageName} or simple
  * name, or by its full name if two subclasses share a name. If the mapper can already
  * read the sealed type, as with {@code @JsonTypeInfo}, that format is used instead.</li>
+ * <li>That name is in the field {@code "@type"}. Sending fails for a subclass of a
+ * {@code non-sealed} subtype, so send only classes that a {@code permits} clause covers.
+ * The type of the elements of a list that is itself the payload is unknown at run time,
+ * so the JSON does not name their subclasses. Wrap such a list in a record, or in a
+ * {@link TypedPayload} that states its type.</li>
  * <li>With {@code fail-on-unknown-properties} or
  * {@code fail-on-missing-creator-properties}, you can still add and remove fields, but a
  * renamed field fails with {@code MALFORMED}.</li>

@@ -24,6 +24,10 @@ public interface Messenger extends MessageSender, AutoCloseable {
 
 	/**
 	 * Adds a handler.
+	 * <p>
+	 * If you register a handler or a pool after the node has joined, other members learn
+	 * of it a moment later. A broadcast or a {@code gather} in that moment can miss this
+	 * member.
 	 * @param registration the handler, its name and what it accepts
 	 * @return an action that removes the handler
 	 * @throws IllegalArgumentException if there is one with the same name, or no codec

@@ -57,13 +57,22 @@ public final class UndeliveredException extends ClusterException {
 		/** Too many messages wait, because the receiver is slower than the sender. */
 		QUEUE_FULL,
 
-		/** The payload is larger than {@code clusterboot.messaging.max-payload-size}. */
+		/**
+		 * The payload is larger than {@code clusterboot.messaging.max-payload-size} of
+		 * the sender or the receiver, and was not handled. Send less, or raise the limit.
+		 */
 		PAYLOAD_TOO_LARGE,
 
-		/** The payload could not be encoded. */
+		/**
+		 * The sender could not convert the payload to bytes, so it was not handled. Send
+		 * a type that a {@link MessageCodec} supports.
+		 */
 		NOT_ENCODABLE,
 
-		/** There is no such member. */
+		/**
+		 * No member has the address that you have named, so the message was not handled.
+		 * Take a current address from {@code Cluster.state()}.
+		 */
 		NO_SUCH_MEMBER,
 
 		/** No member that could handle it appeared in time. */
@@ -83,20 +92,32 @@ public final class UndeliveredException extends ClusterException {
 
 		/**
 		 * The message was handled, but its answer is too large, cannot be encoded, or did
-		 * not fit into the queue.
+		 * not fit into the queue. Return a smaller answer, of a type that can be sent.
 		 */
 		ANSWER_LOST,
 
 		/** The receiver has no handler of this name. */
 		NO_HANDLER,
 
-		/** The receiver's handler does not accept payloads of this type. */
+		/**
+		 * The payload or the answer has another class name than expected. The message was
+		 * handled only if it is the answer. Give both classes the same simple name or
+		 * {@link MessageName}.
+		 */
 		UNKNOWN_TYPE,
 
-		/** The receiver could not read the payload. */
+		/**
+		 * The payload or the answer arrived, but could not be read. The message was
+		 * handled only if it is the answer. Check that the classes of both members fit
+		 * each other, and that their JSON settings agree.
+		 */
 		MALFORMED,
 
-		/** This node is not in a cluster, or it stopped. */
+		/**
+		 * This node is in no cluster, or is shutting down. An ask that had been sent may
+		 * have been handled. Send only after the node has joined, and before it shuts
+		 * down.
+		 */
 		STOPPED;
 
 		/**

@@ -32,7 +32,12 @@ public enum RoutingStrategy {
 	/** The routee with the fewest asks of this router that wait for an answer. */
 	LEAST_OUTSTANDING,
 
-	/** A random routee, with a higher probability for one with less load. */
+	/**
+	 * A random routee, with a higher probability for one with less load. Heap, processors
+	 * and waiting messages weigh equally. Of two members, one whose only trouble is a
+	 * full queue therefore still gets a third of the messages or more. For asks,
+	 * {@link #LEAST_OUTSTANDING} avoids such a member.
+	 */
 	ADAPTIVE
 
 }

@@ -17,7 +17,8 @@ public interface WorkerFactory {
 	 * membership changes at different times
 	 * @return the worker
 	 * @throws Exception if the worker cannot be created. It is logged, and reported to
-	 * the sender of an ask. The next message tries again
+	 * the sender of an ask. The pool tries again at the next message for that worker, or
+	 * after 10 s
 	 */
 	MessageHandler create(int number) throws Exception;
 

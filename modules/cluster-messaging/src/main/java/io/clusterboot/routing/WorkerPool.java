@@ -33,7 +33,9 @@ import io.clusterboot.messaging.HandlerRegistration;
  * know the assignment earlier than this member. For a short time, two members may run the
  * same worker: it is not a singleton.
  * <p>
- * A Spring application creates a pool with {@code ClusterRouterFactory}.
+ * A Spring application usually calls other members through an interface with
+ * {@code @ClusterExchange}, and needs a pool only to limit how much of some work the
+ * whole cluster does at once. It creates a pool with {@code ClusterRouterFactory}.
  */
 public final class WorkerPool implements AutoCloseable {
 

@@ -15,6 +15,13 @@ import org.springframework.core.ParameterizedTypeReference;
  * Sends messages to all members, or to all members with a role. Obtain it from
  * {@link ClusterTemplate#allMembers(String)}. Immutable and safe for use by many threads:
  * each option returns a new target.
+ * <p>
+ * The usual way to reach all members is a {@link ClusterWide @ClusterWide} event, so use
+ * this class if you need their answers, or only one role.
+ * <p>
+ * If no member with the role has the handler, all members with the role get the message.
+ * Each logs the loss, or appears in {@link GatheredAnswers#failures()}. The same holds
+ * for a router with the strategy {@code broadcast}.
  */
 public final class AllMembersTarget {
 

@@ -31,6 +31,14 @@ import io.clusterboot.routing.RoutingStrategy;
  * {@code Flux} makes a new call for each subscription. The service produces up to 128
  * elements more than the caller has received.
  * <p>
+ * The {@code Flux} in the service is cancelled if the caller cancels its subscription, or
+ * if the caller's member is removed or is silent for 30 s.
+ * <p>
+ * A method cannot take or return a {@code Resource} or an {@code InputStream}, and cannot
+ * take a publisher such as a {@code Flux} as an argument. The application then does not
+ * start. Use a {@code byte[]} instead, or return large content in pieces as a
+ * {@code Flux<byte[]>}.
+ * <p>
  * If the implementation throws an exception that the method declares, a blocking call
  * throws a new one of that class with the same message. The class needs a constructor
  * that takes only a {@code String}. A subclass arrives as the closest declared class, or
@@ -39,14 +47,17 @@ import io.clusterboot.routing.RoutingStrategy;
  * one that only {@code throws Exception} or {@code throws RuntimeException} covers.
  * <p>
  * The interface can inherit its methods from a generic one, but must fix the type
- * arguments. A wildcard or an unresolved type variable is read from JSON as its bound, so
- * {@code List<? extends Parcel>} is read as {@code List<Parcel>}. A member logs a warning
- * when it creates the implementation or the client of an interface whose parameters or
- * answers cannot be read, such as an interface that is not sealed. It does not check the
- * fields inside your classes.
+ * arguments. So annotate {@code Parcels extends Store<Parcel, Long>}, and not
+ * {@code Store<T, K>} itself. A wildcard or an unresolved type variable is read from JSON
+ * as its bound, so {@code List<? extends Parcel>} is read as {@code List<Parcel>}. A
+ * member logs a warning when it creates the implementation or the client of an interface
+ * whose parameters or answers cannot be read, such as an interface that is not sealed. It
+ * does not check the fields inside your classes.
  * <p>
  * In Kotlin, a method can be a {@code suspend} function, or return a {@code Flow}:
  * <ul>
+ * <li>A {@code suspend} method of a service runs in {@code Dispatchers.Unconfined}, so
+ * wrap blocking work in {@code withContext(Dispatchers.IO)}.</li>
  * <li>To receive an exception of your own class from a {@code suspend} function, declare
  * it with {@code @Throws} on the method of the interface.</li>
  * <li>A call does not block the thread of the caller, unless it waits for room in a queue
@@ -110,6 +121,10 @@ public @interface ClusterExchange {
 	 * Whether calls go to the one started instance of a bean that has
 	 * {@link OnOneMember @OnOneMember} on its class. They then wait while it moves to
 	 * another member, and their default timeout is at least 15 s.
+	 * <p>
+	 * If the member of the instance shuts down or goes on standby, {@code stop()} waits
+	 * for the running calls, each up to its timeout. An open {@code Flux} is cancelled,
+	 * and fails with an {@code UndeliveredException}.
 	 * <p>
 	 * The application does not start if the implementation lacks that annotation. With
 	 * {@code false}, calls reach each instance, started or not, without a warning.

@@ -7,6 +7,10 @@ import io.clusterboot.routing.WorkerPool;
 /**
  * Creates routers and worker pools at run time. Spring closes those that are beans. Close
  * all others yourself.
+ * <p>
+ * The usual way to call another member is an interface with
+ * {@link ClusterExchange @ClusterExchange}, or a {@link ClusterRouter} that you declare
+ * in {@code clusterboot.routers}.
  */
 public interface ClusterRouterFactory {
 

@@ -40,6 +40,12 @@ import org.springframework.beans.factory.DisposableBean;
  * {@linkplain MemberTarget#idempotent() idempotent} ask. Messages from one member to one
  * handler arrive in order. Safe for use by many threads. It keeps a router for each role
  * and handler that is used, so their names should be from a fixed set.
+ * <p>
+ * Spring's ahead-of-time processing registers the types that your listeners and services
+ * declare, so those need no reflection hints in a native image. Add
+ * {@code @RegisterReflectionForBinding} for the types that it cannot see: a type that the
+ * application only passes to this class or to a router, a subclass that only
+ * {@code @JsonSubTypes} names, and the class of an element in a {@code List<Object>}.
  */
 public class ClusterTemplate implements DisposableBean {
 

@@ -17,6 +17,11 @@ import org.springframework.core.ParameterizedTypeReference;
 /**
  * Sends messages to the members that a {@link ClusterRouter} chooses. Immutable and safe
  * for use by many threads: each option returns a new target.
+ * <p>
+ * While a router has no member to send to, it holds up to 10,000 messages or 8 MiB.
+ * Further messages fail with {@code QUEUE_FULL}. They were not handled, so you can send
+ * them again later. While a message waits for a member, one that you send in another way
+ * can overtake it, unless you await its future.
  */
 public class RouterTarget {
 

@@ -67,6 +67,23 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * For example, {@code sanitizeValue().ifKeyEquals("clusterboot.job.failure")} hides the
  * exception messages of jobs and entities, here and in the health indicator.
  * <p>
+ * To find a name that two applications use for different code, members compare the full
+ * names of classes and methods, not what these do. So if you rename shared code, the
+ * conflict shows until you have updated both applications.
+ * <ul>
+ * <li>For a job or a bean with {@code @OnOneMember}, they compare the scheduled methods,
+ * or the class of the bean. To share it, use the same class in both applications, as from
+ * a shared jar.</li>
+ * <li>For a task of {@code ClusterTasks}, they compare the class of its {@code Runnable},
+ * or the class that contains its lambda. If you override {@code toString()}, its first
+ * word counts instead. To share it, create the {@code Runnable} in a shared class.</li>
+ * <li>For an entity type, they compare the class with {@code @ClusterEntity}. To share
+ * it, use the same class, or let only one application have it.</li>
+ * <li>For a {@code @ClusterWide} event, they compare its class, unless that has
+ * {@code @MessageName}. To share it, use the same class, or put {@code @MessageName} with
+ * the present name on each copy.</li>
+ * </ul>
+ * <p>
  * The answers have these limits:
  * <ul>
  * <li>The problems of other members are up to 5 s old, or 15 s in a cluster of fifty, and
@@ -85,6 +102,9 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * <li>The history keeps up to 100 {@code rejected} entries, and records a node that is
  * rejected repeatedly only every 10 min. The meter {@code clusterboot.joins.rejected}
  * counts all attempts.</li>
+ * <li>A node with {@code clusterboot.messaging.enabled=false} cannot answer requests for
+ * caches, entities or the handlers of other members, and its problems appear at no other
+ * member.</li>
  * </ul>
  */
 @Endpoint(id = "cluster", defaultAccess = Access.READ_ONLY)

@@ -15,6 +15,89 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
  * {@link EndpointWebExtension @EndpointWebExtension} for the {@link ClusterEndpoint}.
  * Operations return status 204, or 400, 404 or 409 with a message that states the reason.
  * A move that has to wait returns 200 with a message.
+ * <p>
+ * The answer for {@code services} has these fields:
+ * <ul>
+ * <li>The {@code name} of an application is its {@code spring.application.name}. A member
+ * without one has the name of the cluster, or {@code lighthouse} if it has that
+ * role.</li>
+ * <li>{@code version} is the {@code clusterboot.app-version}, by default
+ * {@code spring.application.version}, which Spring Boot reads from the manifest of your
+ * jar. It is absent without any of these, as in an IDE.</li>
+ * <li>{@code state} is {@code unreachable}, {@code standby}, or else the status of the
+ * member, such as {@code up}, {@code weakly-up} or {@code leaving}.</li>
+ * <li>{@code handlersKnown} is false if this node has no list of the member's handlers.
+ * The member is then missing from {@code services}, but may still get messages.</li>
+ * <li>{@code kind} is {@code pool} for the workers of a pool, {@code singleton} if only
+ * the started instance of an {@code @OnOneMember} bean serves it, and otherwise
+ * {@code listener}.</li>
+ * </ul>
+ * In the look-up of a cache, a member has one of these states:
+ * <ul>
+ * <li>{@code coherent}: evictions reach this member in time.</li>
+ * <li>{@code behind}: this member may be missing evictions, because another replica is
+ * unreachable or cut off.</li>
+ * <li>{@code clearing}: this member has been behind for
+ * {@code clusterboot.cache.max-staleness}, so it clears the cache repeatedly, and your
+ * application loads more often.</li>
+ * <li>{@code unshared}: the cache is not in {@code clusterboot.cache.names} on this
+ * member, so evictions on other members do not reach it.</li>
+ * <li>{@code unknown}: this member has not answered.</li>
+ * </ul>
+ * In the look-up of a lock, a member {@code holds} the lock, or an attempt on it
+ * {@code waits}. The first 100 attempts are listed. In the look-up of an entity, a member
+ * has one of these states:
+ * <ul>
+ * <li>{@code busy}: the entity runs a call or a timer, or is being activated or removed
+ * from memory.</li>
+ * <li>{@code waiting}: calls to the entity have arrived, but cannot start yet, as while
+ * it moves to another member.</li>
+ * <li>{@code idle}: the entity is in memory, and has no call.</li>
+ * <li>{@code inactive}: the entity is not in memory. Its next call activates it on this
+ * member.</li>
+ * <li>{@code failing}: the entity is always on, and has failed at least twice in a
+ * row.</li>
+ * <li>{@code unknown}: this member has not answered.</li>
+ * </ul>
+ * The path of a look-up escapes characters with a tilde. Percent-encoding does not
+ * suffice, because web servers reject an encoded slash.
+ * <p>
+ * In the answer for {@code jobs}, a job or a run has these fields:
+ * <ul>
+ * <li>{@code problems} says why the job needs attention, and is normally empty.</li>
+ * <li>{@code lastSuccess} is the time at which the last successful run was due. It is
+ * absent if none of the last 20 runs has succeeded.</li>
+ * <li>{@code manual} is true for a run that an operator has started with the command
+ * {@code run}, and false for a scheduled one.</li>
+ * <li>{@code durationMillis} is how long the run took. It is absent if the run was
+ * skipped, is still running, or its member has crashed during it.</li>
+ * <li>{@code detail} is the exception of a failed run, or the reason why a run was
+ * interrupted or skipped.</li>
+ * </ul>
+ * In the answer for {@code entities}, it is normal that the {@code shards} of a type add
+ * up to fewer than 256, because a shard gets an owner only when one of its ids is first
+ * called, or returned by your {@code EntityIds} bean. Shards are not among the
+ * {@code locks} of the cluster.
+ * <p>
+ * The answer for {@code replica-report} has these fields:
+ * <ul>
+ * <li>{@code open} has the findings that you have neither mended nor accepted, in groups.
+ * Each group has the {@code ids} of its findings, the {@code consequence} with several
+ * replicas, and the {@code remedy}.</li>
+ * <li>{@code hints} has the findings that may be harmless, in such groups.</li>
+ * <li>{@code accepted} has the ids that you have declared as intended in
+ * {@code clusterboot.replica-report.accepted}.</li>
+ * <li>{@code unmatched} has the entries of that property that match no finding. Check
+ * them for a misspelling.</li>
+ * <li>{@code unseen} is a text that says what the report cannot detect, so that you can
+ * check that yourself.</li>
+ * </ul>
+ * In the answer for {@code traffic}, each entry of {@code peers} has the {@code address}
+ * of a member, and the totals {@code sent}, {@code sentBytes}, {@code received} and
+ * {@code receivedBytes}.
+ * <p>
+ * After a network split, the {@code history} has the entries of both sides, and
+ * {@code recordedBy} tells you which node, and so which side, has recorded an entry.
  */
 @EndpointWebExtension(endpoint = ClusterEndpoint.class)
 @RegisterReflectionForBinding({ HistoryDescriptor.class, ExplanationDescriptor.class, TrafficDescriptor.class,
