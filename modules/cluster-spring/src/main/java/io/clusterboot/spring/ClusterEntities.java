@@ -29,7 +29,8 @@ import io.clusterboot.messaging.UndeliveredException;
  * {@code @Throws}.</li>
  * <li>To declare an unchecked exception, name its class. With only
  * {@code throws Exception} or {@code throws RuntimeException}, the caller gets a
- * {@link HandlerFailedException}, and the instance is discarded.</li>
+ * {@link HandlerFailedException}, and the instance is discarded. But
+ * {@code throws Exception} does declare all checked exceptions.</li>
  * <li>The class needs a constructor that takes just the message, or the caller gets a
  * {@link HandlerFailedException}. Its other fields are lost: a
  * {@code ConstraintViolationException}, for example, arrives without its violations.</li>
@@ -39,6 +40,9 @@ import io.clusterboot.messaging.UndeliveredException;
  * <li>If an interceptor such as method validation refuses the call, the same rules apply
  * to its exception. The instance stays in any case, because none of its code has
  * run.</li>
+ * <li>An exception in {@code activate} always discards the instance. A caller that waits
+ * for it gets a {@link HandlerFailedException}, unless its method declares exactly the
+ * class of that exception.</li>
  * </ul>
  * <h2>The context of the caller</h2>
  * <p>
@@ -86,6 +90,9 @@ public interface ClusterEntities {
 	 * a {@link HandlerFailedException} for any other exception of the entity, with an
 	 * {@link UndeliveredException} if there is no answer, or with an
 	 * {@link EntityCycleException}.
+	 * <p>
+	 * The calls from one thread to the same id start in their order, but their futures
+	 * may complete in any order.
 	 * <p>
 	 * If you build a native image of an application that only calls an entity,
 	 * ahead-of-time processing must find the interface in order to register its proxy.

@@ -63,8 +63,8 @@ import java.lang.annotation.Target;
  * minute field has an asterisk, a step or a range, or if its hour field starts with an
  * asterisk or {@code 0/}, or covers the whole day. Any other expression runs exactly once
  * for each time of day that it names.</li>
- * <li>A scheduled run that becomes due during an extra one from {@code clusterctl run}
- * starts after the extra one.</li>
+ * <li>An extra run from {@code clusterctl run} does not change the schedule. A scheduled
+ * run that becomes due during the extra one starts after it.</li>
  * <li>A paused job with only an {@code initialDelay} does not lose its single run, which
  * waits until you resume the job.</li>
  * <li>A job in a {@code @RefreshScope} bean continues in the bean's new instance after a
