@@ -301,7 +301,8 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 	 *
 	 * @param type its kind, such as {@code split}. Later versions may add kinds
 	 * @param member the address of the member that reports it
-	 * @param message what is wrong, and what to do
+	 * @param message what is wrong, and for most types what to do. For {@code slow-work},
+	 * {@code unread-ids} and {@code unread-deadlines}, the log of the member says that
 	 */
 	public record ProblemDescriptor(String type, String member, String message) {
 	}

@@ -16,7 +16,8 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
  * Operations return status 204, or 400, 404 or 409 with a message that states the reason.
  * A move that has to wait returns 200 with a message.
  * <p>
- * The answer for {@code services} has these fields:
+ * The page "The endpoint" of the manual explains most fields of the answers, and their
+ * values. The others follow here. In the answer for {@code services}:
  * <ul>
  * <li>The {@code name} of an application is its {@code spring.application.name}. A member
  * without one has the name of the cluster, or {@code lighthouse} if it has that
@@ -24,40 +25,6 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
  * <li>{@code version} is the {@code clusterboot.app-version}, by default
  * {@code spring.application.version}, which Spring Boot reads from the manifest of your
  * jar. It is absent without any of these, as in an IDE.</li>
- * <li>{@code state} is {@code unreachable}, {@code standby}, or else the status of the
- * member, such as {@code up}, {@code weakly-up} or {@code leaving}.</li>
- * <li>{@code handlersKnown} is false if this node has no list of the member's handlers.
- * The member is then missing from {@code services}, but may still get messages.</li>
- * <li>{@code kind} is {@code pool} for the workers of a pool, {@code singleton} if only
- * the started instance of an {@code @OnOneMember} bean serves it, and otherwise
- * {@code listener}.</li>
- * </ul>
- * In the look-up of a cache, a member has one of these states:
- * <ul>
- * <li>{@code coherent}: evictions reach this member in time.</li>
- * <li>{@code behind}: this member may be missing evictions, because another replica is
- * unreachable or cut off.</li>
- * <li>{@code clearing}: this member has been behind for
- * {@code clusterboot.cache.max-staleness}, so it clears the cache repeatedly, and your
- * application loads more often.</li>
- * <li>{@code unshared}: the cache is not in {@code clusterboot.cache.names} on this
- * member, so evictions on other members do not reach it.</li>
- * <li>{@code unknown}: this member has not answered.</li>
- * </ul>
- * In the look-up of a lock, a member {@code holds} the lock, or an attempt on it
- * {@code waits}. The first 100 attempts are listed. In the look-up of an entity, a member
- * has one of these states:
- * <ul>
- * <li>{@code busy}: the entity runs a call or a timer, or is being activated or removed
- * from memory.</li>
- * <li>{@code waiting}: calls to the entity have arrived, but cannot start yet, as while
- * it moves to another member.</li>
- * <li>{@code idle}: the entity is in memory, and has no call.</li>
- * <li>{@code inactive}: the entity is not in memory. Its next call activates it on this
- * member.</li>
- * <li>{@code failing}: the entity is always on, and has failed at least twice in a
- * row.</li>
- * <li>{@code unknown}: this member has not answered.</li>
  * </ul>
  * The path of a look-up escapes characters with a tilde. Percent-encoding does not
  * suffice, because web servers reject an encoded slash.
