@@ -6,7 +6,9 @@ import io.grpc.netty.NettyChannelBuilder;
  * Callback interface that can be implemented by beans wishing to customize the gRPC
  * channels to other members of the cluster.
  * <p>
- * A bean of this type makes calls and locks slower.
+ * A bean of this type makes calls and locks slower. All messages then pass through gRPC,
+ * so that your interceptors see them. Otherwise a node writes small ones directly to the
+ * socket.
  */
 @FunctionalInterface
 public interface ClusterChannelCustomizer {

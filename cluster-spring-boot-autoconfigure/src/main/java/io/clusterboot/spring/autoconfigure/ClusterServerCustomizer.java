@@ -7,7 +7,11 @@ import io.grpc.netty.NettyServerBuilder;
  * server on which this node listens for other members of the cluster.
  * <p>
  * The cluster has its own gRPC server, so the settings and interceptors of Spring's gRPC
- * server do not apply to it. A bean of this type makes calls and locks slower.
+ * server do not apply to it.
+ * <p>
+ * A bean of this type makes calls and locks slower. All messages then pass through gRPC,
+ * so that your interceptors see them. Otherwise a node writes small ones directly to the
+ * socket.
  */
 @FunctionalInterface
 public interface ClusterServerCustomizer {

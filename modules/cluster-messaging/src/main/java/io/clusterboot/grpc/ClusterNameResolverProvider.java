@@ -42,11 +42,14 @@ import org.jspecify.annotations.Nullable;
  * of a member must therefore contain the host that it advertises. Safe for use by many
  * threads.
  * <p>
- * A channel that Spring Boot creates uses the cluster of its own application, and keeps
- * its service config unless it comes from Spring gRPC 1.0. To build a channel yourself in
- * a Spring application, add a parameter of this type to your {@code @Bean} method. Spring
+ * A channel that Spring Boot creates uses the cluster of its own application. It keeps
+ * its service config, except with Spring gRPC 1.0. To build a channel yourself in a
+ * Spring application, add a parameter of this type to your {@code @Bean} method. Spring
  * then creates the provider first, which registers the scheme. Without Spring, call
  * {@code new ClusterNameResolverProvider(cluster).register()} first.
+ * <p>
+ * The usual way to call another member is an interface with {@code @ClusterExchange},
+ * which needs no server of your own. Use this class to keep a gRPC client that you have.
  */
 public final class ClusterNameResolverProvider extends NameResolverProvider implements AutoCloseable {
 

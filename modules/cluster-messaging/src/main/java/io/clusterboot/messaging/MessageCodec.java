@@ -9,12 +9,13 @@ import java.lang.reflect.Type;
  * Without one, records and other objects are written by a copy of its {@code JsonMapper},
  * with these rules:
  * <ul>
- * <li>The JSON of a sealed type names the subclass by its {@link MessageName} or simple
- * name, or by its full name if two subclasses share a name. If the mapper can already
- * read the sealed type, as with {@code @JsonTypeInfo}, that format is used instead.</li>
- * <li>That name is in the field {@code "@type"}. Sending fails for a subclass of a
- * {@code non-sealed} subtype, so send only classes that a {@code permits} clause covers.
- * The type of the elements of a list that is itself the payload is unknown at run time,
+ * <li>The JSON of a sealed type names the subclass in the field {@code "@type"}: by its
+ * {@link MessageName} or simple name, or by its full name if two subclasses share a name.
+ * If the mapper can already read the sealed type, as with {@code @JsonTypeInfo}, that
+ * format is used instead.</li>
+ * <li>Sending fails for a subclass of a {@code non-sealed} subtype, so send only classes
+ * that a {@code permits} clause covers.</li>
+ * <li>If a list is itself the payload, the type of its elements is unknown at run time,
  * so the JSON does not name their subclasses. Wrap such a list in a record, or in a
  * {@link TypedPayload} that states its type.</li>
  * <li>With {@code fail-on-unknown-properties} or
