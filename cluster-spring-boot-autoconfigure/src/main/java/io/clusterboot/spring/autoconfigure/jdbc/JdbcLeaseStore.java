@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * With {@code clusterboot.quorum.mode=witness}, you need not create this store. One that
  * you create ignores {@code clusterboot.jdbc.schema} and
- * {@code clusterboot.jdbc.initialize-schema}, and the nodes do not check that their
- * stores share a database. To give the witness its own {@code DataSource}, declare a bean
- * with {@link WitnessDataSource} instead.
+ * {@code clusterboot.jdbc.initialize-schema}. If it uses another database than
+ * {@code clusterboot.contact-points.jdbc}, the nodes do not check that their stores share
+ * a database. To give the witness its own {@code DataSource}, declare a bean with
+ * {@link WitnessDataSource} instead.
  */
 public final class JdbcLeaseStore implements DeputyLeaseStore, AutoCloseable {
 
