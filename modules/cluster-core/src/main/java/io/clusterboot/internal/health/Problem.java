@@ -5,7 +5,7 @@ package io.clusterboot.internal.health;
  * health indicator and the endpoint, so that it can be searched.
  *
  * @param type the kind of problem
- * @param message what is wrong, and what to do
+ * @param message what is wrong and, unless only the log says it, what to do
  */
 public record Problem(Type type, String message) {
 
