@@ -220,8 +220,11 @@ public final class SplitWatch {
 		boolean first = now >= this.lateWritesUntil;
 		this.lateWritesUntil = now + LATE_WRITES_MS;
 		if (first) {
-			Loggers.MEMBERSHIP.info("A node may write after it has left: reported by {}. Listed caches are cleared "
-					+ "once per max-staleness, until {} ms after the last report", sender, LATE_WRITES_MS);
+			Loggers.MEMBERSHIP.info(
+					"A node may write after it has left: reported by {}. Listed caches are cleared "
+							+ "once per max-staleness, until {} ms after the last report. To avoid that, evict in "
+							+ "SmartLifecycle.stop() instead of @PreDestroy, and stop a process after it was drained",
+					sender, LATE_WRITES_MS);
 		}
 		return first;
 	}

@@ -154,7 +154,10 @@ public final class ReplicaWatch implements SmartLifecycle {
 						report.unmatched(), ReplicaReport.ACCEPTED);
 			}
 			if (delayMs == FIRST_DELAY_MS && report.open().isEmpty() && isRunning()) {
-				Loggers.MEMBERSHIP.info("No item of the replica report is open. {}", ReplicaReport.UNSEEN);
+				Loggers.MEMBERSHIP.info(
+						"No item of the replica report is open. {} In all else, it has found nothing that "
+								+ "replicas do separately by mistake, such as a job that runs on each of them.",
+						ReplicaReport.UNSEEN);
 			}
 			logNew(report.open(), logged, (text) -> Loggers.MEMBERSHIP.warn("Local to each replica: {}", text));
 			logNew(report.hints(), logged,
