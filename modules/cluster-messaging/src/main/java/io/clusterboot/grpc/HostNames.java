@@ -119,8 +119,9 @@ final class HostNames {
 		}
 		this.known.put(member, addresses);
 		if (addresses.isEmpty()) {
-			Loggers.NETWORK.warn("The host name {} of a member is not known to DNS here: it receives no gRPC calls. "
-					+ "Correct DNS, or set clusterboot.host of that member to an IP address",
+			Loggers.NETWORK.warn(
+					"The host name {} of a member is not known to DNS here: it receives no gRPC calls. "
+							+ "Correct DNS, or set clusterboot.host of that member to an IP address",
 					member.address().host());
 		}
 		this.onChange.run();

@@ -169,8 +169,9 @@ final class Worker implements MessageHandler {
 				closeable.close();
 			}
 			catch (Exception ex) {
-				Loggers.MESSAGING.warn("Worker '{}' failed to close. "
-						+ "It is dropped anyway, but what it has opened may stay open", this.name, ex);
+				Loggers.MESSAGING.warn(
+						"Worker '{}' failed to close. " + "It is dropped anyway, but what it has opened may stay open",
+						this.name, ex);
 			}
 		}
 	}

@@ -24,8 +24,8 @@ public interface EntityLifecycle {
 
 	/**
 	 * Runs the task of a timer. Unlike the task, this method is called through the proxy
-	 * of the bean, so override it to add an annotation such as {@code @Transactional}.
-	 * It also runs the tasks of {@link EntityContext#submit}.
+	 * of the bean, so override it to add an annotation such as {@code @Transactional}. It
+	 * also runs the tasks of {@link EntityContext#submit}.
 	 * @param task the task to run on the current thread
 	 */
 	default void runTimer(Runnable task) {

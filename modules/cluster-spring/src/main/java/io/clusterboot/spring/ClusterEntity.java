@@ -159,16 +159,15 @@ public @interface ClusterEntity {
 
 	/**
 	 * The time without calls after which an instance is passivated, such as {@code 30s}.
-	 * It may contain placeholders.
-	 * It does not apply to an id that the {@link #ids} list.
+	 * It may contain placeholders. It does not apply to an id that the {@link #ids} list.
 	 * @return the timeout
 	 */
 	String idleTimeout() default "2m";
 
 	/**
 	 * The time after which a call is interrupted, such as {@code 30s}. Until then it is
-	 * not reported as slow. It may contain placeholders.
-	 * It also applies to a scheduled run, so set it if long runs are normal.
+	 * not reported as slow. It may contain placeholders. It also applies to a scheduled
+	 * run, so set it if long runs are normal.
 	 * @return the time; by default {@code clusterboot.watchdog.max-call-time}
 	 */
 	String maxCallTime() default "";

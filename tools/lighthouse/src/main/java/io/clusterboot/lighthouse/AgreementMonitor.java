@@ -53,8 +53,9 @@ class AgreementMonitor implements SmartLifecycle {
 			this.checksWithoutAgreement++;
 			int overdue = this.checksWithoutAgreement - CHECKS_BEFORE_REPORT;
 			if (overdue >= 0 && overdue % CHECKS_BETWEEN_REPORTS == 0) {
-				logger.warn("No agreement for {} s, so no member can be added or removed: {}. "
-						+ "Check the logs of the named members, and the network to them",
+				logger.warn(
+						"No agreement for {} s, so no member can be added or removed: {}. "
+								+ "Check the logs of the named members, and the network to them",
 						this.checksWithoutAgreement * CHECK_INTERVAL.toSeconds(), String.join("; ", state.blockedBy()));
 			}
 			return;

@@ -136,8 +136,9 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 		if (String.join("", words).matches("(ssl|tls|security).*|.*secret.*") || hasMisplacedDots(name, words)) {
 			throw new InvalidSettingException(name.toString(), UNKNOWN);
 		}
-		Loggers.MEMBERSHIP.warn("{} has no effect on the cluster. This version of Cluster Boot has no such property. "
-				+ "Correct or remove it, unless it is meant for a later version",
+		Loggers.MEMBERSHIP.warn(
+				"{} has no effect on the cluster. This version of Cluster Boot has no such property. "
+						+ "Correct or remove it, unless it is meant for a later version",
 				Printable.of(name.toString()));
 	}
 

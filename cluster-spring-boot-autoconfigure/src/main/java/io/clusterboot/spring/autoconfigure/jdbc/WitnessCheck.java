@@ -113,8 +113,9 @@ final class WitnessCheck
 					deputies ? "with" : "without");
 		}
 		catch (RuntimeException ex) {
-			Loggers.MEMBERSHIP.warn("The witness in the database does not work: {}. The cluster may have no leader. "
-					+ "Check that the database is up, and that its user may use the table clusterboot_lease",
+			Loggers.MEMBERSHIP.warn(
+					"The witness in the database does not work: {}. The cluster may have no leader. "
+							+ "Check that the database is up, and that its user may use the table clusterboot_lease",
 					Connections.reason(ex));
 			Loggers.MEMBERSHIP.debug("The witness in the database does not work", ex);
 		}

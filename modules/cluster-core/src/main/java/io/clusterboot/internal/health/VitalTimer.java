@@ -58,8 +58,10 @@ public final class VitalTimer extends ScheduledThreadPoolExecutor {
 			if (watchdog != null) {
 				watchdog.onWork();
 			}
-			Loggers.MEMBERSHIP.error("A task of the thread '{}' failed. This node no longer works reliably. "
-					+ "Restart the application, and report a bug unless the cause is an OutOfMemoryError", this.name, failure);
+			Loggers.MEMBERSHIP.error(
+					"A task of the thread '{}' failed. This node no longer works reliably. "
+							+ "Restart the application, and report a bug unless the cause is an OutOfMemoryError",
+					this.name, failure);
 		}
 	}
 

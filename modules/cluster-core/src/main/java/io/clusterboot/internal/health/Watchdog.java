@@ -145,8 +145,9 @@ public final class Watchdog implements AutoCloseable {
 				Throwable previous = failure;
 				failure = null;
 				if (previous != null) {
-					this.notices.log(Level.ERROR, "membership.watchdog-failed", "", "A check of the watchdog failed. "
-							+ "The checks continue. Report a bug unless the cause is an OutOfMemoryError",
+					this.notices.log(Level.ERROR, "membership.watchdog-failed", "",
+							"A check of the watchdog failed. "
+									+ "The checks continue. Report a bug unless the cause is an OutOfMemoryError",
 							previous);
 				}
 				check(last);

@@ -295,7 +295,8 @@ public final class StatePublisher implements Executor {
 		}
 		catch (Throwable ex) {
 			Loggers.MEMBERSHIP.error("A task of the event thread failed. The thread continues. "
-					+ "Restart the application if this repeats, and report a bug unless the cause is an OutOfMemoryError", ex);
+					+ "Restart the application if this repeats, and report a bug unless the cause is an OutOfMemoryError",
+					ex);
 		}
 	}
 

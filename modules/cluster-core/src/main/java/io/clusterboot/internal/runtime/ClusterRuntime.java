@@ -624,8 +624,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		this.contactPoints.stop();
 		String message = "the node stopped after an internal error: " + failure;
 		Loggers.MEMBERSHIP.error("The cluster membership has failed: {}. Restart the application to rejoin, and "
-				+ "report a bug unless the cause is an OutOfMemoryError", message,
-				failure);
+				+ "report a bug unless the cause is an OutOfMemoryError", message, failure);
 		this.transport.close();
 		this.publisher.publishTermination(new Output.Terminated(Output.Cause.FAILED, message, PreviousIncarnation.NONE),
 				null);

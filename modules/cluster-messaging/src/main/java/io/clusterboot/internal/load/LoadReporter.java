@@ -107,9 +107,11 @@ public final class LoadReporter implements AutoCloseable {
 		}
 		catch (RuntimeException | Error ex) {
 			// it would end all further reports, also that of an OutOfMemoryError
-			this.notices.warn("membership.report-failed", "This node could not report to the other members: " + ex
-					+ ". Other members may show outdated data for it. "
-					+ "If this repeats, report a bug unless the cause is an OutOfMemoryError", ex);
+			this.notices.warn("membership.report-failed",
+					"This node could not report to the other members: " + ex
+							+ ". Other members may show outdated data for it. "
+							+ "If this repeats, report a bug unless the cause is an OutOfMemoryError",
+					ex);
 			return true;
 		}
 	}

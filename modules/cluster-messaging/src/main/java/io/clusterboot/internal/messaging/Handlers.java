@@ -156,12 +156,12 @@ final class Handlers {
 		if (message.kind() == Envelope.Kind.ASK) {
 			if (reason != Reason.NO_HANDLER && !InternalHandlers.contains(message.handler())) {
 				// its sender does not notice if another member answers
-				this.notices.log(Level.WARN, "messaging.ask-unread", message.handler(),
-						"An ask cannot be read: handler '" + message.handler() + "', it came from " + sender.address()
-								+ ". " + reason + ": " + shorten(detail)
-								+ ". A router asks another member if there is one. "
-								+ "If the class of the payload differs between the two members, complete the update or roll it back",
-						null);
+				this.notices
+					.log(Level.WARN, "messaging.ask-unread", message.handler(), "An ask cannot be read: handler '"
+							+ message.handler() + "', it came from " + sender.address() + ". " + reason + ": "
+							+ shorten(detail) + ". A router asks another member if there is one. "
+							+ "If the class of the payload differs between the two members, complete the update or roll it back",
+							null);
 			}
 			origin.reply(failure(message, reason.name(), detail));
 		}
@@ -309,10 +309,11 @@ final class Handlers {
 		 */
 		private void fail(String type, Throwable failure) {
 			if (!(failure instanceof CallCancelledException)) {
-				this.handlers.notices.log(Level.WARN, "messaging.handler-failed", this.message.handler(), "Handler '"
-						+ this.message.handler() + "' failed on a message of " + this.sender.address() + ": " + failure
-						+ ((this.message.kind() == Envelope.Kind.ASK) ? ". Its sender receives the failure"
-								: ". The message is not delivered again, and its sender is not notified"),
+				this.handlers.notices.log(Level.WARN, "messaging.handler-failed", this.message.handler(),
+						"Handler '" + this.message.handler() + "' failed on a message of " + this.sender.address()
+								+ ": " + failure
+								+ ((this.message.kind() == Envelope.Kind.ASK) ? ". Its sender receives the failure"
+										: ". The message is not delivered again, and its sender is not notified"),
 						failure);
 			}
 			if (this.message.kind() == Envelope.Kind.ASK) {

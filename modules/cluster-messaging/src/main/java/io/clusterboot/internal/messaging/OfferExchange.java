@@ -136,8 +136,9 @@ final class OfferExchange implements AutoCloseable {
 	private void onFailed(NodeId member, Throwable failure) {
 		// the membership and the callability report a member that does not answer
 		this.notices.log((failure instanceof UndeliveredException) ? Level.DEBUG : Level.WARN,
-				"messaging.offers-unread", member.toString(), "The handlers of " + member.address() + " are unknown: "
-						+ failure + ". Routers choose other members for one-way messages until they are known. "
+				"messaging.offers-unread", member.toString(),
+				"The handlers of " + member.address() + " are unknown: " + failure
+						+ ". Routers choose other members for one-way messages until they are known. "
 						+ "If that member has too many handlers, give it fewer. Otherwise report this as a bug",
 				null);
 	}

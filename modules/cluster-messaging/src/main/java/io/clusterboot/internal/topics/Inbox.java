@@ -225,9 +225,10 @@ final class Inbox<T> {
 		}
 		catch (Throwable ex) {
 			if (!listenerFailed.get()) {
-				this.runtime.notices.log(Level.WARN, "messaging.observation-failed", this.topic,
-						"The observation of a message failed: " + ex
-								+ ". The message is not affected, but its trace or its metrics may be missing", ex);
+				this.runtime.notices.log(
+						Level.WARN, "messaging.observation-failed", this.topic, "The observation of a message failed: "
+								+ ex + ". The message is not affected, but its trace or its metrics may be missing",
+						ex);
 			}
 		}
 		if (!delivered.get()) {
@@ -270,10 +271,10 @@ final class Inbox<T> {
 	}
 
 	private void logGap(NodeId publisher, Level level, String reason) {
-		this.runtime.notices.log(level, "messaging.topic-gap", this.topic + reason, "Messages of " + publisher.address()
-				+ " may be missing in topic '" + this.topic + "'. " + reason + ". The listeners are notified of a gap. "
-				+ "If yours keep state, let them reload it"
-				+ ((level == Level.WARN) ? ". If this repeats, make them faster, or publish less" : ""),
+		this.runtime.notices.log(level, "messaging.topic-gap", this.topic + reason,
+				"Messages of " + publisher.address() + " may be missing in topic '" + this.topic + "'. " + reason
+						+ ". The listeners are notified of a gap. " + "If yours keep state, let them reload it"
+						+ ((level == Level.WARN) ? ". If this repeats, make them faster, or publish less" : ""),
 				null);
 	}
 
@@ -306,9 +307,10 @@ final class Inbox<T> {
 
 	private void onListenerFailed(NodeId publisher, Throwable failure) {
 		this.counters.failed.increment();
-		this.runtime.notices.log(Level.WARN, "messaging.topic-listener-failed", this.topic, "A listener of topic '"
-				+ this.topic + "' failed on a message of " + publisher.address() + ": " + failure
-				+ ". The listener is not called again for that message", failure);
+		this.runtime.notices.log(Level.WARN, "messaging.topic-listener-failed", this.topic,
+				"A listener of topic '" + this.topic + "' failed on a message of " + publisher.address() + ": "
+						+ failure + ". The listener is not called again for that message",
+				failure);
 	}
 
 	private final class Subscriber implements TopicSubscription {

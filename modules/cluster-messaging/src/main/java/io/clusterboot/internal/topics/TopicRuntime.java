@@ -175,7 +175,8 @@ final class TopicRuntime {
 		}
 		catch (RuntimeException | Error ex) {
 			this.notices.log(Level.ERROR, "messaging.topic-task-failed", "", "A task of the topics failed: " + ex
-					+ ". Restart the application if this repeats, and report a bug unless the cause is an OutOfMemoryError", ex);
+					+ ". Restart the application if this repeats, and report a bug unless the cause is an OutOfMemoryError",
+					ex);
 			this.alarm.setFor(Timer.now() + RETRY_MS);
 		}
 	}

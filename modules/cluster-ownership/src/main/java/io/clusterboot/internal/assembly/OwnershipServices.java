@@ -79,12 +79,10 @@ public final class OwnershipServices implements AutoCloseable {
 	}
 
 	private void warnNotEnded(String property) {
-		Loggers.OWNERSHIP.warn(
-				"Singletons or locks of this member have not ended within {} ms "
-						+ "({}). Other members take them over when their leases end. "
-						+ "Check whether their work is complete. If it needs more time, raise that property, and "
-						+ "let your platform wait as long",
-				this.shutdown.stageLimitMs(), property);
+		Loggers.OWNERSHIP.warn("Singletons or locks of this member have not ended within {} ms "
+				+ "({}). Other members take them over when their leases end. "
+				+ "Check whether their work is complete. If it needs more time, raise that property, and "
+				+ "let your platform wait as long", this.shutdown.stageLimitMs(), property);
 	}
 
 	public DefaultOwnership ownership() {

@@ -54,11 +54,10 @@ public final class ShutdownSequence {
 
 	private void onLeaveFailed(Throwable failure) {
 		if (failure instanceof TimeoutException) {
-			Loggers.MEMBERSHIP.warn(
-					"Could not leave the cluster within {} ms (clusterboot.leave-timeout). Stopping without a "
-							+ "confirmation. The other members remove this node once it is unreachable. "
-							+ "If this happens often, raise that property",
-					this.timeout.toMillis());
+			Loggers.MEMBERSHIP
+				.warn("Could not leave the cluster within {} ms (clusterboot.leave-timeout). Stopping without a "
+						+ "confirmation. The other members remove this node once it is unreachable. "
+						+ "If this happens often, raise that property", this.timeout.toMillis());
 		}
 		else {
 			Loggers.MEMBERSHIP.warn("Could not leave the cluster. Stopping without a confirmation. "

@@ -322,9 +322,11 @@ final class EntityCaller {
 					this.observation.ended(failure);
 				}
 				catch (RuntimeException ex) {
-					EntityCaller.this.notices.warn("entities.observation-failed",
-							"The observation of a message failed: " + ex
-									+ ". The message is not affected, but its trace or its metrics may be missing", ex);
+					EntityCaller.this.notices
+						.warn("entities.observation-failed",
+								"The observation of a message failed: " + ex
+										+ ". The message is not affected, but its trace or its metrics may be missing",
+								ex);
 				}
 			}
 		}

@@ -161,12 +161,13 @@ public final class EntityRuntime implements AutoCloseable {
 			this.network.send(to, call, Ticket.NONE, Map.of(), this.settings.timeout().toMillis(), (reply) -> {
 				if (reply instanceof Reply.Undelivered failure) {
 					boolean unlisted = failure.reason() == UndeliveredException.Reason.NO_HANDLER;
-					notices()
-						.log(unlisted ? Level.WARN : Level.DEBUG, "entities.not-refreshed", type,
-								"Ids not refreshed: " + type + " on " + to.address() + ". "
-										+ (unlisted ? "Its @ClusterEntity has no 'ids' there. Unless an update "
-												+ "is adding them, call refresh only for a type with 'ids'" : failure.detail()),
-								null);
+					notices().log(unlisted ? Level.WARN : Level.DEBUG, "entities.not-refreshed", type,
+							"Ids not refreshed: " + type + " on " + to.address() + ". "
+									+ (unlisted
+											? "Its @ClusterEntity has no 'ids' there. Unless an update "
+													+ "is adding them, call refresh only for a type with 'ids'"
+											: failure.detail()),
+							null);
 				}
 			});
 		}
@@ -264,10 +265,9 @@ public final class EntityRuntime implements AutoCloseable {
 	public void abort(Duration timeout) {
 		EntityHost host = this.host;
 		if (host != null) {
-			Loggers.ENTITIES.warn(
-					"Entities of this member have not ended within {} ms (clusterboot.leave-timeout). "
-							+ "The remaining {} are interrupted and discarded without passivation, "
-							+ "so their unsaved fields are lost. Shorten their calls and passivate methods, or raise that property",
+			Loggers.ENTITIES.warn("Entities of this member have not ended within {} ms (clusterboot.leave-timeout). "
+					+ "The remaining {} are interrupted and discarded without passivation, "
+					+ "so their unsaved fields are lost. Shorten their calls and passivate methods, or raise that property",
 					timeout.toMillis(), host.statistics().stream().mapToInt(EntityStatistics::entities).sum());
 			host.abort();
 		}

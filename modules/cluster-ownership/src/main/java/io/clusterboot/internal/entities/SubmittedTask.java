@@ -45,9 +45,10 @@ final class SubmittedTask implements OwnWork {
 			// a task whose result is ignored must not vanish silently
 			this.workers.runner.notices.log(
 					(failure.reason() == UndeliveredException.Reason.STOPPED) ? Level.INFO : Level.WARN,
-					"entities.task-dropped", "Task dropped: " + failure.getMessage()
-							+ ((failure.reason() == UndeliveredException.Reason.QUEUE_FULL) ? ". Submit tasks more slowly"
-									: ". If it was to handle a message from outside, the sender must repeat that message"));
+					"entities.task-dropped",
+					"Task dropped: " + failure.getMessage() + ((failure
+						.reason() == UndeliveredException.Reason.QUEUE_FULL) ? ". Submit tasks more slowly"
+								: ". If it was to handle a message from outside, the sender must repeat that message"));
 		}));
 	}
 

@@ -204,13 +204,13 @@ final class TurnRunner {
 		boolean alwaysOn = ((EntityInstance) turn.instance()).type.listing() != null;
 		try {
 			// the loss of a shard has a line of its own
-			this.notices.log(turn.isAborted() ? Level.DEBUG : Level.WARN, "entities.discarded",
-					turn.mailbox().type() + turn.kind() + (alwaysOn ? failure.getClass().getName() : ""),
-					"Entity discarded: " + turn.mailbox() + ", because " + turn + " has failed with " + failure
-							+ (alwaysOn ? ". A listed id starts again after a pause"
-									: ". The next call activates a new instance")
-							+ ". Unsaved fields are lost. If a method throws an expected exception and leaves the fields "
-							+ "intact, declare the exception with throws in the interface",
+			this.notices.log(turn.isAborted() ? Level.DEBUG : Level.WARN, "entities.discarded", turn.mailbox()
+				.type() + turn.kind() + (alwaysOn ? failure.getClass().getName() : ""), "Entity discarded: "
+						+ turn.mailbox() + ", because " + turn + " has failed with " + failure
+						+ (alwaysOn ? ". A listed id starts again after a pause"
+								: ". The next call activates a new instance")
+						+ ". Unsaved fields are lost. If a method throws an expected exception and leaves the fields "
+						+ "intact, declare the exception with throws in the interface",
 					(failure instanceof UndeliveredException) ? null : failure);
 		}
 		catch (RuntimeException ex) {

@@ -298,10 +298,10 @@ final class TypeHost implements Placement.Output, RangeGate.Output, RunScheduler
 
 	@Override
 	public void onMovePostponed(Mailbox busy) {
-		this.workers.later
-			.execute(() -> this.notices.log(Level.INFO, "entities.move-postponed", "Move of a shard postponed: " + busy
-					+ " is busy for more than 1 s. This member keeps serving the shard, and tries again later. "
-					+ "If this repeats, shorten the calls and the passivate method of that entity"));
+		this.workers.later.execute(() -> this.notices.log(Level.INFO, "entities.move-postponed",
+				"Move of a shard postponed: " + busy
+						+ " is busy for more than 1 s. This member keeps serving the shard, and tries again later. "
+						+ "If this repeats, shorten the calls and the passivate method of that entity"));
 	}
 
 }

@@ -65,8 +65,8 @@ final class JobFailover {
 	private synchronized void onMoved(String job, NodeAddress next, FailureStreaks streaks) {
 		if (streaks.onMoved(Timer.now())) {
 			Loggers.OWNERSHIP.warn("Job '{}' has failed at least {} times in a row on this member. It moves to {}. "
-					+ "If it succeeds there, restart this member. Otherwise correct the job. The failed runs are not repeated", job,
-					FailureStreaks.LIMIT, next);
+					+ "If it succeeds there, restart this member. Otherwise correct the job. The failed runs are not repeated",
+					job, FailureStreaks.LIMIT, next);
 		}
 	}
 

@@ -94,8 +94,7 @@ public final class Timetable {
 		if (latest.isAfter(now.plus(SchedulePolicy.CLOCK_TOLERANCE))) {
 			notices.warnOnce("ownership.run-in-future", job + latest, "The last run of job '" + job
 					+ "' is recorded for " + latest
-					+ ", which is in the future. The clock of a member is wrong, or was. The next run is due at "
-					+ due
+					+ ", which is in the future. The clock of a member is wrong, or was. The next run is due at " + due
 					+ ". A cron job may leave out up to three runs. Synchronize the clocks of all machines");
 		}
 		return due;

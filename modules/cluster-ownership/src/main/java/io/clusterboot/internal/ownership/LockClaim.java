@@ -211,10 +211,11 @@ public final class LockClaim implements ClaimListener {
 		if (this.token != 0 && !this.released) {
 			interruptWork();
 			this.runtime.notices()
-				.warn("ownership.lock-lost", "Lock '" + this.name + "' is lost, because "
-						+ this.runtime.causeOfLoss(ClaimKind.LOCK, this.name.text())
-				+ ". Check whether the work under the lock is complete, and "
-				+ "whether it has overlapped with the next holder");
+				.warn("ownership.lock-lost",
+						"Lock '" + this.name + "' is lost, because "
+								+ this.runtime.causeOfLoss(ClaimKind.LOCK, this.name.text())
+								+ ". Check whether the work under the lock is complete, and "
+								+ "whether it has overlapped with the next holder");
 		}
 		this.runtime.afterSession(this.onChange);
 	}
@@ -227,10 +228,10 @@ public final class LockClaim implements ClaimListener {
 		if (this.token != 0 && !this.released) {
 			interruptWork();
 			this.runtime.notices()
-				.warn("ownership.lock-not-resumed",
-						"Lock '" + this.name + "' is lost, because the new leader runs the first release, "
-								+ "which cannot learn as many locks as this member holds. The older locks stay. "
-								+ "Check whether the work under this one is complete, and hold fewer locks during a rollback");
+				.warn("ownership.lock-not-resumed", "Lock '" + this.name
+						+ "' is lost, because the new leader runs the first release, "
+						+ "which cannot learn as many locks as this member holds. The older locks stay. "
+						+ "Check whether the work under this one is complete, and hold fewer locks during a rollback");
 		}
 		this.runtime.afterSession(this.onChange);
 	}

@@ -28,12 +28,14 @@ enum LockRefusal {
 			"no leader granted it within %s s. A job that needs the lock may be skipped on all members. "
 					+ "Just after a start or a crash, use a longer timeout. Otherwise check that there is a leader"),
 
-	DELAYED(Reason.NO_LEADER, Level.WARN, "%2$s. A job that needs the lock may be skipped on all members. "
-			+ "To get the lock, use a timeout that outlasts this wait"),
+	DELAYED(Reason.NO_LEADER, Level.WARN,
+			"%2$s. A job that needs the lock may be skipped on all members. "
+					+ "To get the lock, use a timeout that outlasts this wait"),
 
-	NO_CONNECTION(Reason.NO_LEADER, Level.WARN, "this member cannot connect to the leader %2$s. "
-			+ "Unless the leader has just crashed, check the firewall, the host name and the "
-			+ "certificate for that address"),
+	NO_CONNECTION(Reason.NO_LEADER, Level.WARN,
+			"this member cannot connect to the leader %2$s. "
+					+ "Unless the leader has just crashed, check the firewall, the host name and the "
+					+ "certificate for that address"),
 
 	KEYS_WAIT(Reason.NO_LEADER, Level.WARN,
 			"jobs and locks wait: the leader owes its majority to expired votes. " + KeyWait.REMEDY),
@@ -42,8 +44,9 @@ enum LockRefusal {
 			"this member has waited for its first leader, which does not know whether the lock had another "
 					+ "holder meanwhile. To wait for the lock in any case, use a timeout that outlasts the start"),
 
-	NOT_JOINED(Reason.NOT_JOINED, Level.WARN, "this node has not joined a cluster within %s s. "
-			+ "The field blockedBy of its endpoint 'cluster' says why"),
+	NOT_JOINED(Reason.NOT_JOINED, Level.WARN,
+			"this node has not joined a cluster within %s s. "
+					+ "The field blockedBy of its endpoint 'cluster' says why"),
 
 	NOT_STARTED(Reason.NOT_STARTED, Level.DEBUG,
 			"the cluster has not started yet, and cannot start while this thread waits. It starts after the beans "

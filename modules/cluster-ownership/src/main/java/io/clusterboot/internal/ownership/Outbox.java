@@ -82,10 +82,10 @@ final class Outbox {
 	private boolean onUndelivered(NodeId to, Message message, UndeliveredException failure) {
 		Reason reason = failure.reason();
 		if (reason == Reason.PAYLOAD_TOO_LARGE || reason == Reason.NOT_ENCODABLE || reason == Reason.QUEUE_FULL) {
-			this.notices.log(Level.WARN, "ownership.message-unsent", reason + message.getClass().getName(),
-					"A message about singletons and locks was not sent to " + to + ": " + failure.getMessage()
-							+ ". If that continues, their leases expire"
-							+ ((reason == Reason.QUEUE_FULL) ? ". Check whether that member is frozen or overloaded" : ""),
+			this.notices.log(Level.WARN, "ownership.message-unsent", reason + message.getClass()
+				.getName(), "A message about singletons and locks was not sent to " + to + ": " + failure.getMessage()
+						+ ". If that continues, their leases expire"
+						+ ((reason == Reason.QUEUE_FULL) ? ". Check whether that member is frozen or overloaded" : ""),
 					null);
 		}
 		else {

@@ -308,8 +308,8 @@ final class UnverifiedConnections {
 			}
 			else {
 				String advice = "If it is a node of this cluster, check its processor limit and its garbage collection";
-				close(context,
-						"it opened no stream within " + this.waitedMs + " ms. " + timing().lateness().explainOr(advice));
+				close(context, "it opened no stream within " + this.waitedMs + " ms. "
+						+ timing().lateness().explainOr(advice));
 			}
 		}
 

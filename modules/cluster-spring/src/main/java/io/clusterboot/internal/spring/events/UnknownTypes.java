@@ -57,8 +57,8 @@ final class UnknownTypes {
 		this.notices.logOnce(wanted ? Level.WARN : Level.INFO, "messaging.event-of-unknown-type", loss + type,
 				"Skipped a @ClusterWide event of an unknown type: '" + type + "' from " + publisher.address() + ". "
 						+ (loss ? "The publisher seems to run another version of this application, so such events cause gaps. "
-						+ "If the class was renamed, keep its former name with @MessageName. If the publisher is "
-						+ "another application, give each its own spring.application.name"
+								+ "If the class was renamed, keep its former name with @MessageName. If the publisher is "
+								+ "another application, give each its own spring.application.name"
 								: "No listener of this member names it, so it is no gap. If a listener should receive it, "
 										+ "name its class there, or add @MessageName if the class has another name here"));
 		return loss;

@@ -183,8 +183,8 @@ final class Job {
 	private void giveUpPostponed(Tenure ended) {
 		if (this.postponed != null && !ended.isValid()) {
 			Loggers.OWNERSHIP.warn("'{}' did not start the run that was due at {}, because no leader answered. "
-					+ "Check whether the next owner makes up for it, "
-					+ "and use 'clusterctl run' if it does not", this.names.shown(), this.postponed);
+					+ "Check whether the next owner makes up for it, " + "and use 'clusterctl run' if it does not",
+					this.names.shown(), this.postponed);
 			this.reports.onSkipped(this.names.shown(), ended.token(), this.postponed, "no leader answered");
 		}
 		this.postponed = null;

@@ -140,9 +140,10 @@ final class Run implements JobRun {
 	synchronized void interrupt(String reason) {
 		if (this.interruption == null) {
 			if (this.working) {
-				Loggers.OWNERSHIP.warn("Interrupting job '{}', which was due at {}, because {}. "
-						+ "The run may be half done, so check whether its work is complete", this.job, this.due,
-						reason);
+				Loggers.OWNERSHIP.warn(
+						"Interrupting job '{}', which was due at {}, because {}. "
+								+ "The run may be half done, so check whether its work is complete",
+						this.job, this.due, reason);
 			}
 			this.interruption = reason;
 			this.thread.interrupt();

@@ -244,8 +244,7 @@ final class ExactJsonCodec implements MessageCodec {
 		}
 		catch (RuntimeException ex) {
 			warnOnce("messaging.json-unchecked", "A change of an event or message would go unnoticed", type,
-					"A getter fails on the receiver: " + ex
-							+ ". Mark that getter with @JsonIgnore");
+					"A getter fails on the receiver: " + ex + ". Mark that getter with @JsonIgnore");
 			return message;
 		}
 		unknown.removeIf((path) -> path.endsWith("hibernateLazyInitializer"));
@@ -266,7 +265,8 @@ final class ExactJsonCodec implements MessageCodec {
 		}
 		if (!unknown.isEmpty()) {
 			warnOnce("messaging.json-unknown-properties", "An event or message has more properties than its class",
-					type, "The listeners receive it without " + describe(unknown)
+					type,
+					"The listeners receive it without " + describe(unknown)
 							+ ". That is normal during a rolling update that adds them. Otherwise deploy the same "
 							+ "class to all members");
 		}

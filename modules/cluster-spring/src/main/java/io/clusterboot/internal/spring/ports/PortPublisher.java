@@ -87,8 +87,10 @@ public final class PortPublisher {
 		this.cluster.putMetadata(this.metadata).whenComplete((result, failure) -> {
 			// the next incarnation publishes the port
 			if (failure != null && !(failure instanceof NotMemberException)) {
-				Loggers.MEMBERSHIP.warn("Could not publish the metadata {}={}. Other members do not have the "
-						+ "current port of this server. Correct the cause, and restart the application", this.key, port, failure);
+				Loggers.MEMBERSHIP.warn(
+						"Could not publish the metadata {}={}. Other members do not have the "
+								+ "current port of this server. Correct the cause, and restart the application",
+						this.key, port, failure);
 			}
 		});
 	}

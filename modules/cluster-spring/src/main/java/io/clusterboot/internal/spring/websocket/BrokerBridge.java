@@ -201,9 +201,8 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 			// This is a thread of the executor, so an exception would not reach the
 			// sender.
 			this.topic.notices()
-				.warn("messaging.websocket-dropped",
-						"Dropped a WebSocket message: " + destination + ". " + ex.getMessage()
-								+ ". No browser receives it");
+				.warn("messaging.websocket-dropped", "Dropped a WebSocket message: " + destination + ". "
+						+ ex.getMessage() + ". No browser receives it");
 			return false;
 		}
 		return true;

@@ -111,9 +111,10 @@ public final class LoginSockets {
 		}
 		catch (RuntimeException ex) {
 			this.topic.notices()
-				.warn("messaging.session-check-failed", "Cannot check the HTTP session of a WebSocket: "
-						+ ex.toString().replace(login.id(), "***") + ". The socket stays open until its next check, "
-						+ "even if its session has ended. Check the store of Spring Session");
+				.warn("messaging.session-check-failed",
+						"Cannot check the HTTP session of a WebSocket: " + ex.toString().replace(login.id(), "***")
+								+ ". The socket stays open until its next check, "
+								+ "even if its session has ended. Check the store of Spring Session");
 		}
 	}
 

@@ -250,12 +250,10 @@ public final class Connections implements AutoCloseable {
 		try (Connection connection = this.dataSource.getConnection()) {
 			Session session = Session.of(connection, this.schema);
 			if (this.warningDue.getAndSet(false)) {
-				Loggers.MEMBERSHIP.warn(
-						"The witness has no connection of its own: {}. If the application exhausts the "
-								+ "pool, jobs and locks may stop. Declare a DataSource with @WitnessDataSource for the same database or, "
-								+ "if that database has refused the connection, let it accept two connections for each node "
-								+ "in addition to the pool",
-						reason);
+				Loggers.MEMBERSHIP.warn("The witness has no connection of its own: {}. If the application exhausts the "
+						+ "pool, jobs and locks may stop. Declare a DataSource with @WitnessDataSource for the same database or, "
+						+ "if that database has refused the connection, let it accept two connections for each node "
+						+ "in addition to the pool", reason);
 			}
 			boolean autoCommit = connection.getAutoCommit();
 			int timeout = swapNetworkTimeout(connection, NETWORK_TIMEOUT_MS);

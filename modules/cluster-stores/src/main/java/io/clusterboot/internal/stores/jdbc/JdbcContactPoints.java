@@ -181,10 +181,9 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 			}
 			if (address == null) {
 				if (!this.warnedOfUnreadableRow.getAndSet(true)) {
-					Loggers.NETWORK.warn(
-							"Ignoring rows of clusterboot_node that this version cannot read, such as "
-									+ "'{}' with format {}. It reads addresses (host:port) with format {}. "
-									+ "Finish the update of Cluster Boot if one is in progress, or else delete these rows",
+					Loggers.NETWORK.warn("Ignoring rows of clusterboot_node that this version cannot read, such as "
+							+ "'{}' with format {}. It reads addresses (host:port) with format {}. "
+							+ "Finish the update of Cluster Boot if one is in progress, or else delete these rows",
 							row.address(), row.format(), NodeTable.FORMAT);
 				}
 			}

@@ -57,8 +57,7 @@ public final class KubernetesLeaseStore extends AbstractLeaseStore {
 		catch (RuntimeException ex) {
 			Loggers.MEMBERSHIP.warn("The witness in Kubernetes does not work: {}. The cluster may have no leader. "
 					+ "Check that the API is reachable, and that the service account may create, get and patch "
-					+ "leases in coordination.k8s.io",
-					ex.getMessage());
+					+ "leases in coordination.k8s.io", ex.getMessage());
 		}
 	}
 
