@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
@@ -67,25 +69,32 @@ public final class FleetCommand extends BenchmarkCommand {
 
 	/**
 	 * Returns one table of raw results in Markdown.
-	 * @param lines the raw results
+	 * @param lines the raw results, in which each run begins with its command
 	 * @param situation the name of a situation
-	 * @return the table, with a column for each build
+	 * @return the table, with a column for each command and build
 	 */
 	public static String table(List<JsonNode> lines, String situation) {
-		List<Figure> figures = lines.stream()
-			.map((line) -> JsonMapper.shared().treeToValue(line, Figure.class))
-			.filter((figure) -> figure.situation().name().equals(situation))
-			.filter((figure) -> !figure.name().startsWith(Situations.THREAD))
-			.toList();
-		List<String> builds = figures.stream().map(Figure::build).distinct().toList();
+		Set<String> columns = new LinkedHashSet<>();
 		Map<String, Map<String, String>> rows = new LinkedHashMap<>();
-		figures.forEach((figure) -> rows.computeIfAbsent(figure.name(), (name) -> new LinkedHashMap<>())
-			.merge(figure.build(), figure.value().stripTrailingZeros().toPlainString(), (a, b) -> a + ", " + b));
-		StringBuilder text = new StringBuilder("| | " + String.join(" | ", builds) + " |\n");
-		text.append("|---").append("|---:".repeat(builds.size())).append("|\n");
+		String command = "";
+		for (JsonNode line : lines) {
+			if (line.has("command")) {
+				command = "`" + line.get("command").asString().replace(" --append", "") + "`";
+				continue;
+			}
+			Figure figure = JsonMapper.shared().treeToValue(line, Figure.class);
+			if (figure.situation().name().equals(situation) && !figure.name().startsWith(Situations.THREAD)) {
+				String column = figure.build().equals(THIS_BUILD) ? command : command + ", " + figure.build();
+				columns.add(column);
+				rows.computeIfAbsent(figure.name(), (name) -> new LinkedHashMap<>())
+					.merge(column, figure.value().stripTrailingZeros().toPlainString(), (a, b) -> a + ", " + b);
+			}
+		}
+		StringBuilder text = new StringBuilder("| | " + String.join(" | ", columns) + " |\n");
+		text.append("|---").append("|---:".repeat(columns.size())).append("|\n");
 		rows.forEach((name,
-				cells) -> text.append(builds.stream()
-					.map((build) -> cells.getOrDefault(build, ""))
+				cells) -> text.append(columns.stream()
+					.map((column) -> cells.getOrDefault(column, ""))
 					.collect(Collectors.joining(" | ", "| " + name + " | ", " |\n"))));
 		return text.toString();
 	}

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,7 +83,12 @@ public final class ReportCommand implements Callable<Integer> {
 			throw new IOException(file + " does not describe its run. Write it with --results");
 		}
 		if (part.equals("run")) {
-			return runs.stream().map((run) -> describe(run, file)).collect(Collectors.joining("\n\n"));
+			return runs.stream()
+				.collect(Collectors.groupingBy(Run::machine, LinkedHashMap::new, Collectors.toList()))
+				.values()
+				.stream()
+				.map((ofOneMachine) -> describe(ofOneMachine, file))
+				.collect(Collectors.joining("\n\n"));
 		}
 		String command = runs.get(0).command().split(" ", 2)[0];
 		if (command.equals("membership") && part.equals("chart")) {
@@ -94,7 +100,7 @@ public final class ReportCommand implements Callable<Integer> {
 			return MembershipCommand.tables(results);
 		}
 		if (command.equals("fleet")) {
-			return FleetCommand.table(results, part);
+			return FleetCommand.table(lines, part);
 		}
 		if (command.equals("replicas")) {
 			return ReplicasCommand.table(results, part);
@@ -105,9 +111,18 @@ public final class ReportCommand implements Callable<Integer> {
 		throw new IOException("The results of " + command + " in " + file + " have no part " + part);
 	}
 
-	private static String describe(Run run, String file) {
-		return "The [raw results](results/" + file + ") are from `" + run.command() + "`, on " + run.machine()
-				+ ((run.load() != null) ? ". The load average was " + run.load() + " at the first result." : ".");
+	private static String describe(List<Run> runs, String file) {
+		String commands = runs.stream()
+			.map((run) -> "`" + run.command() + "`")
+			.distinct()
+			.collect(Collectors.joining(", "));
+		String loads = runs.stream()
+			.map(Run::load)
+			.filter(Objects::nonNull)
+			.map(String::valueOf)
+			.collect(Collectors.joining(", "));
+		return "The [raw results](results/" + file + ") are from " + commands + ", on " + runs.get(0).machine()
+				+ (loads.isEmpty() ? "." : ". The load average at the first result of a run was " + loads + ".");
 	}
 
 }

@@ -21,17 +21,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 class FleetCommandTests {
 
 	@Test
-	void writesColumnForEachBuildWithoutThreads() {
+	void writesColumnForEachCommandAndBuildWithoutThreads() {
 		List<JsonNode> lines = Stream
-			.of(figure("idle", "this build", "time", "12.5"), figure("idle", "this build", "thread main", "1.0"),
-					figure("crowd", "this build", "failed", "0.0"), figure("idle", "this build", "runs", "300.0"),
-					figure("idle", "baseline", "time", "40.0"), figure("idle", "this build", "time", "13.0"))
+			.of(run("fleet idle"), figure("idle", "this build", "time", "12.5"),
+					figure("idle", "this build", "thread main", "1.0"), figure("crowd", "this build", "failed", "0.0"),
+					figure("idle", "this build", "runs", "300.0"), figure("idle", "baseline", "time", "40.0"),
+					run("fleet idle --append"), figure("idle", "this build", "time", "13.0"),
+					run("fleet idle --seconds=5 --append"), figure("idle", "this build", "time", "20.0"))
 			.toList();
 		assertThat(FleetCommand.table(lines, "idle")).isEqualTo("""
-				| | this build | baseline |
-				|---|---:|---:|
-				| time | 12.5, 13 | 40 |
-				| runs | 300 |  |
+				| | `fleet idle` | `fleet idle`, baseline | `fleet idle --seconds=5` |
+				|---|---:|---:|---:|
+				| time | 12.5, 13 | 40 | 20 |
+				| runs | 300 |  |  |
 				""");
 	}
 
@@ -50,9 +52,13 @@ class FleetCommandTests {
 		assertThat(new CommandLine(BenchmarksMain.class).execute("fleet", "scale", "--replicas=7", "--seconds=2",
 				"--results=" + file))
 			.isZero();
-		List<JsonNode> lines = Files.readAllLines(file).stream().skip(1).map(JsonMapper.shared()::readTree).toList();
+		List<JsonNode> lines = Files.readAllLines(file).stream().map(JsonMapper.shared()::readTree).toList();
 		assertThat(FleetCommand.table(lines, "scale")).contains("| doubled runs | 0 |",
 				"| shrinking: failed requests | 0 |");
+	}
+
+	private static JsonNode run(String command) {
+		return JsonMapper.shared().createObjectNode().put("command", command);
 	}
 
 	private static JsonNode figure(String situation, String build, String name, String value) {
