@@ -1,14 +1,15 @@
 // Tries the built site in Chromium, as a reader with a laptop or a phone does.
 import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { after, afterEach, test } from 'node:test';
+import { slug } from 'github-slugger';
 import { chromium, type Locator } from 'playwright-core';
 import { address, server } from './serve.js';
 
 const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 375, height: 667 };
-const PRIMARY_GROUP = /troubleshooting\.html#entry-.*no-longer-in-the-primary-group/;
+const PRIMARY_GROUP = /troubleshooting\.html#there-is-no-leader|guides\/why-no-leader/;
 
 /** What a reader types or pastes, and what one of the first three results must be. */
 const SEARCHES: [string, RegExp][] = [
@@ -62,6 +63,29 @@ async function awaitInSight(element: Locator): Promise<void> {
   }, await element.elementHandle());
 }
 
+/** Returns the links of the first three results of the open search. */
+async function firstResults(query: string): Promise<string[]> {
+  await page.getByRole('searchbox').fill('');
+  await page.locator('a.result').first().waitFor({ state: 'detached' });
+  await page.keyboard.insertText(query);
+  await page.waitForSelector('a.result, .no-results');
+  return page.locator('a.result').evaluateAll((links) => links.slice(0, 3).map((link) => link.getAttribute('href')!));
+}
+
+async function assertFindsEach(searches: [query: string, link: string][]): Promise<void> {
+  assert.notDeepEqual(searches, []);
+  const missed: string[] = [];
+  for (const [query, link] of searches) {
+    const results = await firstResults(query);
+    if (!results.some((result) => result.endsWith(link))) missed.push(`${query}: ${results.join(' ')}`);
+  }
+  assert.deepEqual(missed, []);
+}
+
+function reference(name: string): string {
+  return readFileSync(`target/pages/docs/reference/${name}.md`, 'utf8');
+}
+
 test('the first screen says what the product is and how to start', async () => {
   for (const screen of [PHONE, LAPTOP]) {
     await page.setViewportSize(screen);
@@ -99,15 +123,19 @@ test('the home page opens the search', async () => {
 });
 
 for (const [query, expected] of SEARCHES) {
-  test(`the search finds ${query}`, async () => {
-    await page.getByRole('searchbox').fill('');
-    await page.locator('a.result').first().waitFor({ state: 'detached' });
-    await page.keyboard.insertText(query);
-    await page.waitForSelector('a.result, .no-results');
-    const results = await page.locator('a.result').evaluateAll((links) => links.map((link) => link.getAttribute('href')));
-    assert.match(results.slice(0, 3).join('\n'), expected);
-  });
+  test(`the search finds ${query}`, async () => assert.match((await firstResults(query)).join('\n'), expected));
 }
+
+test('the search finds each property', async () => {
+  const rows = [...reference('properties').matchAll(/^\| (`(clusterboot\..+?)`.*?) \|/gm)];
+  await assertFindsEach(rows.map(([, cell, name]) => [name!, `/properties.html#${slug(`entry ${cell}`)}`]));
+});
+
+test('the search finds the symptom for each id of a log line', async () => {
+  await assertFindsEach(reference('troubleshooting').split(/^## /m).flatMap((section) =>
+    [...section.matchAll(/`(\[[a-z]+\.[a-z-]+])`/g)]
+      .map(([, id]): [string, string] => [id!, `/troubleshooting.html#${slug(section.split('\n')[0]!)}`])));
+});
 
 test('the link of an alert leads to its section', async () => {
   await page.goto('docs/reference/troubleshooting.md#clustersplit', { waitUntil: 'commit' });

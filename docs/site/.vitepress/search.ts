@@ -8,11 +8,13 @@ export const search: DefaultTheme.Config['search'] = {
     _render: (source, env, md) => entriesAsSections(md.render(source, env)),
     miniSearch: {
       options: {
-        // Pairs of words rank a phrase above its scattered words. In a pasted log line, the numbers mean nothing, and
-        // neither does what Spring Boot writes before the message.
+        // Pairs of words rank a phrase above its scattered words, and the id of a log line also counts as a whole. In a
+        // pasted log line, the numbers mean nothing, and neither does what Spring Boot writes before the message.
         tokenize(text) {
-          const words = text.replace(/^\s*\d{4}-\d\d-\d\d.*? : /, '').match(/\p{L}[\p{L}\p{N}]*/gu) ?? [];
-          return words.flatMap((word, index) => (index === 0 ? [word] : [`${words[index - 1]} ${word}`, word]))
+          const message = text.replace(/^\s*\d{4}-\d\d-\d\d.*? : /, '');
+          const ids = message.match(/\b[a-z]+(\.[a-z][a-z-]+)+/g) ?? [];
+          const words = message.match(/\p{L}[\p{L}\p{N}]*/gu) ?? [];
+          return [...ids, ...words.flatMap((word, index) => (index === 0 ? [word] : [`${words[index - 1]} ${word}`, word]))]
             .filter((term) => !/^(an?|and|as|at|be|by|for|in|is|it|no|not|of|on|or|that|the|this|to)$/i.test(term));
         },
       },
