@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.transport.grpc.DialledAddress;
 import io.clusterboot.spring.autoconfigure.ClusterChannelCustomizer;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -31,7 +32,7 @@ final class TestNetwork {
 			@Override
 			public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options,
 					Channel next) {
-				NodeAddress peer = NodeAddress.parse(next.authority());
+				NodeAddress peer = options.getOption(DialledAddress.KEY);
 				HoldableCall<Q, A> call = new HoldableCall<>(next.newCall(method, options), options,
 						() -> areSeparated(member, peer), TestNetwork.this.calls::remove);
 				TestNetwork.this.calls.add(call);

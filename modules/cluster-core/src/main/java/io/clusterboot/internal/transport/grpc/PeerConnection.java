@@ -297,15 +297,16 @@ final class PeerConnection {
 			Context previous = Context.ROOT.attach();
 			try {
 				return PeerConnection.this.channel.newCall(method,
-						options.withStreamTracerFactory(new ClientStreamTracer.Factory() {
+						options.withOption(DialledAddress.KEY, PeerConnection.this.route.address())
+							.withStreamTracerFactory(new ClientStreamTracer.Factory() {
 
-							@Override
-							public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info,
-									Metadata headers) {
-								return new Tracer();
-							}
+								@Override
+								public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info,
+										Metadata headers) {
+									return new Tracer();
+								}
 
-						}));
+							}));
 			}
 			finally {
 				Context.ROOT.detach(previous);
