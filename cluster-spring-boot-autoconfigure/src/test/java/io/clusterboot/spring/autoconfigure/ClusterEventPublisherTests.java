@@ -163,6 +163,7 @@ class ClusterEventPublisherTests {
 			joinAndGoUp();
 			assertThat(context.getBean(Listener.class).events).hasSize(3);
 			assertThat(output).contains("Failing.onMemberUp").contains("on purpose");
+			assertThat(output).contains("failed on MemberUpEvent");
 		});
 	}
 

@@ -170,7 +170,7 @@ final class Worker implements MessageHandler {
 			}
 			catch (Exception ex) {
 				Loggers.MESSAGING.warn(
-						"Worker '{}' failed to close. " + "It is dropped anyway, but what it has opened may stay open",
+						"Worker '{}' failed to close. It is dropped anyway, but what it has opened may stay open",
 						this.name, ex);
 			}
 		}

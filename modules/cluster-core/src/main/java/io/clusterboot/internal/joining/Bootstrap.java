@@ -481,6 +481,14 @@ public final class Bootstrap {
 	}
 
 	/**
+	 * Returns whether a node has recently had another secret or cluster name.
+	 * @return true if a handshake has shown that
+	 */
+	public boolean hasMetAnotherSecret() {
+		return !this.objections.distrusting().isEmpty();
+	}
+
+	/**
 	 * Returns the nodes that have a group or will form one, so that one query suffices.
 	 */
 	private List<NodeAddress> followed(long now) {

@@ -124,7 +124,10 @@ final class JoiningPhase {
 				"waiting",
 				"Not in a cluster after " + waited / 1000 + " s: " + String.join("; ", blockedBy()) + role + evidence
 						+ ". Retrying. If this continues, check "
-						+ (this.bootstrap.isOnlySlow() ? "the load of these nodes" : property + " and the network")));
+						+ (this.bootstrap.isOnlySlow() ? "the load of these nodes" : property + " and the network")
+						+ (this.bootstrap.hasMetAnotherSecret()
+								? ". First give all nodes the same clusterboot.security.secret and clusterboot.name"
+								: "")));
 	}
 
 	long deadline() {

@@ -68,6 +68,15 @@ class OutsiderTests {
 	}
 
 	@Test
+	void knowsWhetherToBlameTheSecret() {
+		assertThat(this.node.hasMetAnotherSecret()).isFalse();
+		this.distrusting.add(Some.address(2));
+		find(range(2, 1));
+		assertThat(formsWithin(MINUTE)).isFalse();
+		assertThat(this.node.hasMetAnotherSecret()).isTrue();
+	}
+
+	@Test
 	void staysOutWhileTheOnlyMemberIsReplacedWithAPause() {
 		for (int member = 2; member < 6; member++) {
 			this.distrusting.add(Some.address(member));

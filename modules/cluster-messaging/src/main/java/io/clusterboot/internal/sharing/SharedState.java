@@ -135,7 +135,7 @@ public final class SharedState<T> implements AutoCloseable {
 					"Another member does not show the " + this.handler.substring(this.handler.indexOf('.') + 1)
 							+ " of this node: " + failure.getMessage()
 							+ (lasting ? ". Only the display is affected, and the endpoint of this node has the data. "
-									+ "Raise that property to at least 32 KB" : ""),
+									+ "For this report, that property needs at least 32 KB" : ""),
 					null);
 		return "";
 	}

@@ -273,7 +273,7 @@ final class Inbox<T> {
 	private void logGap(NodeId publisher, Level level, String reason) {
 		this.runtime.notices.log(level, "messaging.topic-gap", this.topic + reason,
 				"Messages of " + publisher.address() + " may be missing in topic '" + this.topic + "'. " + reason
-						+ ". The listeners are notified of a gap. " + "If yours keep state, let them reload it"
+						+ ". The listeners are notified of a gap. If yours keep state, let them reload it"
 						+ ((level == Level.WARN) ? ". If this repeats, make them faster, or publish less" : ""),
 				null);
 	}

@@ -120,7 +120,8 @@ final class JobFailover {
 		this.notices.log(Level.WARN, "ownership.job-without-thread", result,
 				"Job '" + job.shown() + "' is due, but its scheduler has no free thread. " + result
 						+ ". Raise spring.task.scheduling.pool.size, "
-						+ "or with virtual threads spring.task.scheduling.simple.concurrency-limit",
+						+ "or with virtual threads spring.task.scheduling.simple.concurrency-limit. "
+						+ "If another task hangs, a thread dump shows it",
 				null);
 	}
 

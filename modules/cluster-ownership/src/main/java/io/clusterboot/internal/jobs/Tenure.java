@@ -63,10 +63,10 @@ public final class Tenure {
 		this.next = next;
 		this.reports = reports;
 		if (this.ledger.isDamaged()) {
-			Loggers.OWNERSHIP
-				.warn("The checkpoint of '{}' is not that of a job, so its last runs are unknown. Its jobs "
-						+ "begin anew. Check that no other code claims this name. " + "A run may be missed or repeated",
-						claim.key());
+			Loggers.OWNERSHIP.warn(
+					"The checkpoint of '{}' is not that of a job, so its last runs are unknown. Its jobs "
+							+ "begin anew. Check that no other code claims this name. A run may be missed or repeated",
+					claim.key());
 		}
 	}
 

@@ -26,7 +26,7 @@ enum LockRefusal {
 
 	NO_LEADER(Reason.NO_LEADER, Level.WARN,
 			"no leader granted it within %s s. A job that needs the lock may be skipped on all members. "
-					+ "Just after a start or a crash, use a longer timeout. Otherwise check that there is a leader"),
+					+ "Just after a start or a crash, use a longer timeout. Otherwise see with clusterctl status why there is no leader"),
 
 	DELAYED(Reason.NO_LEADER, Level.WARN,
 			"%2$s. A job that needs the lock may be skipped on all members. "

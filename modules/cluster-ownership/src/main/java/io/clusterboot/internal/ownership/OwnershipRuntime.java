@@ -360,9 +360,9 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 		return isDowned(kind, key) ? "a command has declared this member DOWN"
 				: "its lease has expired. "
 						+ timing().lateness()
-							.explainOr("The leader of the cluster did not answer in time, or this process was paused")
-						+ ". Check that there is a leader. To tolerate longer pauses, "
-						+ "raise clusterboot.timeout-factor on all nodes";
+							.explainOr("The leader of the cluster did not answer in time, or this process was paused. "
+									+ "Check that there is a leader")
+						+ ". To tolerate longer pauses, raise clusterboot.timeout-factor on all nodes";
 	}
 
 	/** A {@link ClaimListener} has begun {@linkplain ClaimListener#work work}. */

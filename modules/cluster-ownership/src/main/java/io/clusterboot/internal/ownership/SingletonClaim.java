@@ -175,7 +175,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 			// Includes errors of the application: another member may succeed.
 			Loggers.OWNERSHIP.error(
 					"'{}' failed to start on this member. Another member takes over. "
-							+ "This one tries again in {} s. " + "If it fails on all members, it runs nowhere",
+							+ "This one tries again in {} s. If it fails on all members, it runs nowhere",
 					this.key, RETRY_SECONDS, ex);
 			end(this.listener, RETRY_SECONDS);
 		}
@@ -219,8 +219,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 		}
 		catch (Throwable ex) {
 			// Includes errors of the application: a listener must not stop the singleton.
-			Loggers.OWNERSHIP.warn("A listener for {} failed. " + "The singleton starts or stops as planned", event,
-					ex);
+			Loggers.OWNERSHIP.warn("A listener for {} failed. The singleton starts or stops as planned", event, ex);
 		}
 	}
 
@@ -404,8 +403,9 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 
 		@Override
 		public void onLost() {
-			Loggers.OWNERSHIP.warn("'{}' must stop on this member, because {}. "
-					+ "Check whether its work is complete, and whether it has " + "overlapped with the next owner",
+			Loggers.OWNERSHIP.warn(
+					"'{}' must stop on this member, because {}. "
+							+ "Check whether its work is complete, and whether it has overlapped with the next owner",
 					SingletonClaim.this.key,
 					SingletonClaim.this.runtime.causeOfLoss(ClaimKind.SINGLETON, SingletonClaim.this.key));
 			lose();

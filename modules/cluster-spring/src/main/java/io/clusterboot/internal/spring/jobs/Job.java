@@ -182,8 +182,9 @@ final class Job {
 	/** With a valid lease, the last checkpoint leaves the run to the next owner. */
 	private void giveUpPostponed(Tenure ended) {
 		if (this.postponed != null && !ended.isValid()) {
-			Loggers.OWNERSHIP.warn("'{}' did not start the run that was due at {}, because no leader answered. "
-					+ "Check whether the next owner makes up for it, " + "and use 'clusterctl run' if it does not",
+			Loggers.OWNERSHIP.warn(
+					"'{}' did not start the run that was due at {}, because no leader answered. "
+							+ "Check whether the next owner makes up for it, and use 'clusterctl run' if it does not",
 					this.names.shown(), this.postponed);
 			this.reports.onSkipped(this.names.shown(), ended.token(), this.postponed, "no leader answered");
 		}

@@ -10,6 +10,7 @@ import io.clusterboot.internal.logging.Loggers;
 
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.event.EventListenerFactory;
@@ -67,8 +68,11 @@ public final class ClusterEventListenerFactory implements EventListenerFactory, 
 				ListenerCalls.runAs(this.name, () -> super.processEvent(event));
 			}
 			catch (Exception ex) {
-				Loggers.MEMBERSHIP.error("Listener {} failed on {}. It does not receive that event again. "
-						+ "Other listeners are not affected", getTargetMethod(), event, ex);
+				Loggers.MEMBERSHIP.error(
+						"Listener {} failed on {}. It does not receive that event again. "
+								+ "Other listeners are not affected",
+						getTargetMethod(),
+						(event instanceof PayloadApplicationEvent<?> wrapper) ? wrapper.getPayload() : event, ex);
 			}
 		}
 

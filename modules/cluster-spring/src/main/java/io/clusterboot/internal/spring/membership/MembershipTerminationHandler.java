@@ -62,8 +62,8 @@ public final class MembershipTerminationHandler implements Consumer<Output.Termi
 	private void onRemoved() {
 		switch (this.onRemoved) {
 			case SHUTDOWN_APPLICATION -> {
-				Loggers.MEMBERSHIP.error(
-						"Closing the application, as configured by clusterboot.on-removed. " + "Restart it to rejoin");
+				Loggers.MEMBERSHIP
+					.error("Closing the application, as configured by clusterboot.on-removed. Restart it to rejoin");
 				closeApplication();
 			}
 			case STOP_CLUSTER -> {
