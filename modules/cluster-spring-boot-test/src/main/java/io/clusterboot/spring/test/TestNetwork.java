@@ -1,6 +1,7 @@
 package io.clusterboot.spring.test;
 
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -32,7 +33,9 @@ final class TestNetwork {
 			@Override
 			public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options,
 					Channel next) {
-				NodeAddress peer = options.getOption(DialledAddress.KEY);
+				// an interceptor of the application may have replaced the options
+				NodeAddress peer = Objects.requireNonNullElseGet(options.getOption(DialledAddress.KEY),
+						() -> NodeAddress.parse(next.authority()));
 				HoldableCall<Q, A> call = new HoldableCall<>(next.newCall(method, options), options,
 						() -> areSeparated(member, peer), TestNetwork.this.calls::remove);
 				TestNetwork.this.calls.add(call);
