@@ -9,6 +9,8 @@ import io.grpc.netty.NettyChannelBuilder;
  * A bean of this type makes calls and locks slower. All messages then pass through gRPC,
  * so that your interceptors see them. Otherwise a node writes small ones directly to the
  * socket.
+ * <p>
+ * Do not turn on compression, because the nodes accept no compressed messages.
  */
 @FunctionalInterface
 public interface ClusterChannelCustomizer {
