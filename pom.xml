@@ -71,8 +71,8 @@
 		<test.output-to-files>true</test.output-to-files>
 		<!-- Only tests with a tag start the executable jars. The profiles that run such tests pack them, and so does -DskipTests. -->
 		<packing.skip>true</packing.skip>
-		<!-- For a start that costs little: the best code pays only after minutes, loading classes needs no full collection, and Mockito needs no second JVM. Its agent would cause two warnings. -->
-		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -XX:-PrintWarnings</argLine>
+		<!-- For a start that costs little: the best code pays only after minutes, loading classes needs no full collection, and Mockito needs no second JVM. Its agent would cause two warnings. The first tier alone gets a fifth of the usual code cache, which the slow tests fill, and then threads die. -->
+		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -XX:-PrintWarnings</argLine>
 	</properties>
 
 	<dependencyManagement>
