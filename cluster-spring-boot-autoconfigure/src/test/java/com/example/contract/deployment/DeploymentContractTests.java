@@ -73,7 +73,8 @@ class DeploymentContractTests {
 		List<ConfigurableApplicationContext> all = startSeedNodes(List.of(Object.class, Updated.class, Updated.class));
 		Updated one = all.get(1).getBean(Updated.class);
 		Updated other = all.get(2).getBean(Updated.class);
-		Cache cache = all.get(1).getBean(CacheManager.class).getCache("prices");
+		// No member joins after the last one
+		Cache cache = all.get(2).getBean(CacheManager.class).getCache("prices");
 		AtomicInteger loads = new AtomicInteger();
 		// Twenty rounds last longer than a cache may go without news from a member
 		for (int round = 1; round <= 25; round++) {
@@ -105,9 +106,13 @@ class DeploymentContractTests {
 					List.of("clusterboot.seed-nodes=" + seedNodes, "clusterboot.port=" + ports.get(all.size())));
 			if (application == Updated.class) {
 				properties.addAll(List.of("clusterboot.cache.names=prices", "clusterboot.cache.max-staleness=3s"));
+				// This start waits for the join, which clears the caches
+				all.add(this.members.start(application, properties.toArray(String[]::new)));
 			}
-			all.add(this.members.startWithoutWaiting((context) -> context.register(application),
-					properties.toArray(String[]::new)));
+			else {
+				all.add(this.members.startWithoutWaiting((context) -> context.register(application),
+						properties.toArray(String[]::new)));
+			}
 		}
 		all.forEach(Members::awaitUp);
 		return all;
