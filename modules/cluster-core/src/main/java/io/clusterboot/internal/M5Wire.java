@@ -1,0 +1,35 @@
+package io.clusterboot.internal;
+
+import java.util.Map;
+
+/**
+ * What this build sends or reads only for nodes of 0.1.0-M5. Such a node falls back to a
+ * protocol that this build does not speak, unless it receives these values.
+ * <p>
+ * Delete this class, and reserve the fields that it fills, when 0.1.0-M5 is no longer the
+ * release that must run next to this build. No node of this build depends on them.
+ */
+public final class M5Wire {
+
+	/** The value of {@code batches} in each registration of a leader. */
+	public static final boolean BATCHES = true;
+
+	/** The value of {@code flow_control} at the start of each conversation. */
+	public static final boolean FLOW_CONTROL = true;
+
+	/** The value of {@code may_rest} on both sides of each conversation. */
+	public static final boolean MAY_REST = true;
+
+	/** The names with which the metadata {@code clusterboot.supports} begins. */
+	public static final String SUPPORTS = "announcements,jobs,succession,standby,quiet";
+
+	/**
+	 * The keys under which a node of 0.1.0-M5 publishes its ports while it is on standby,
+	 * each with the key that it stands for.
+	 */
+	public static final Map<String, String> STANDBY_PORTS = Map.of("http~port", "http-port", "grpc~port", "grpc-port");
+
+	private M5Wire() {
+	}
+
+}
