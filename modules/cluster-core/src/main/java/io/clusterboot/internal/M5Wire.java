@@ -14,6 +14,9 @@ public final class M5Wire {
 	/** The value of {@code batches} in each registration of a leader. */
 	public static final boolean BATCHES = true;
 
+	/** The value of {@code paged} in each query for the list of owners. */
+	public static final boolean PAGED = true;
+
 	/** The value of {@code flow_control} at the start of each conversation. */
 	public static final boolean FLOW_CONTROL = true;
 
