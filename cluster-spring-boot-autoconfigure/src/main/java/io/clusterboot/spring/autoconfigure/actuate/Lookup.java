@@ -75,9 +75,8 @@ record Lookup(boolean ok, String answer, List<Row> members) implements Operation
 		lock.waiters()
 			.forEach((waiter) -> rows.add(new Row(waiter.member().toString(), "waits",
 					"Since " + waiter.since().truncatedTo(ChronoUnit.SECONDS))));
-		return new Lookup(lock.waiting() != null, "The lock '" + name + "' is "
-				+ ((holder != null) ? "held by " + holder.owner() : "not held") + ". Waiting: "
-				+ ((lock.waiting() != null) ? lock.waiting() : "unknown, as the leader runs an earlier version"), rows);
+		return new Lookup(true, "The lock '" + name + "' is "
+				+ ((holder != null) ? "held by " + holder.owner() : "not held") + ". Waiting: " + lock.waiting(), rows);
 	}
 
 	private static Lookup failed(String reason) {

@@ -4,7 +4,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Sends all claims once, and then only their changes, in numbered batches that the
@@ -13,7 +15,7 @@ import java.util.List;
  * is repeated only when an answer shows that it is missing, so a silent coordinator soon
  * gets nothing but empty renewals.
  */
-final class BatchReporter extends Reporter {
+final class BatchReporter {
 
 	/**
 	 * How many batches may be unconfirmed. The coordinator answers those with nothing but
@@ -27,6 +29,9 @@ final class BatchReporter extends Reporter {
 	private final Sender sender;
 
 	private final Capacity capacity;
+
+	/** The claims whose change or end is not sent yet, in order. */
+	private final Set<LocalClaim> unsent = new LinkedHashSet<>();
 
 	private final Deque<Batch> unconfirmed = new ArrayDeque<>();
 
@@ -48,23 +53,38 @@ final class BatchReporter extends Reporter {
 
 	private long check = 1;
 
-	BatchReporter(Sender sender, Capacity capacity, Reporter former, LocalClaims claims) {
+	BatchReporter(Sender sender, Capacity capacity) {
 		this.sender = sender;
 		this.capacity = capacity;
-		// the same coordinator may lack the last checkpoint of a claim that has ended
-		former.unsent.stream().filter((claim) -> claim.ended).forEach(this.unsent::add);
-		this.unsent.addAll(claims.all());
-		this.unsent.forEach((claim) -> this.lastInitial = Math.max(this.lastInitial, claim.number));
 	}
 
-	@Override
+	/** Returns the reporter of a new registration, which begins with all claims. */
+	BatchReporter restart(LocalClaims claims) {
+		BatchReporter next = new BatchReporter(this.sender, this.capacity);
+		// the same coordinator may lack the last checkpoint of a claim that has ended
+		this.unsent.stream().filter((claim) -> claim.ended).forEach(next.unsent::add);
+		next.unsent.addAll(claims.all());
+		next.unsent.forEach((claim) -> next.lastInitial = Math.max(next.lastInitial, claim.number));
+		return next;
+	}
+
+	void onChange(LocalClaim claim) {
+		if (claim.ended) {
+			this.unsent.remove(claim);
+		}
+		if (!claim.ended || claim.reported) {
+			this.unsent.add(claim);
+		}
+	}
+
+	/** Sends the changes, as far as the coordinator is ready for them. */
 	void flush(long now) {
 		while (!this.unsent.isEmpty() && !awaitsAnswer()) {
 			sendNext(now);
 		}
 	}
 
-	@Override
+	/** Sends the changes even if earlier ones await their answer. */
 	void flushAll(long now) {
 		while (!this.unsent.isEmpty()) {
 			sendNext(now);
@@ -102,7 +122,7 @@ final class BatchReporter extends Reporter {
 	}
 
 	private void send(Batch batch, long now) {
-		batch.report = this.sender.send(false, batch.claims, batch.released, position(batch.number, batch.whole), now);
+		batch.report = this.sender.send(batch.claims, batch.released, position(batch.number, batch.whole), now);
 	}
 
 	private Message.Position position(long batch, boolean whole) {
@@ -110,7 +130,7 @@ final class BatchReporter extends Reporter {
 		return new Message.Position(batch, this.received, whole, hasAllReleases ? this.check : 1);
 	}
 
-	@Override
+	/** Sends a report that the coordinator answers. */
 	void renew(long now) {
 		long awaitedBefore = this.awaited;
 		if (awaitsAnswer() && !this.unsent.isEmpty() && this.unconfirmed.size() < LATE_WINDOW) {
@@ -118,11 +138,11 @@ final class BatchReporter extends Reporter {
 		}
 		flush(now);
 		if (this.awaited == awaitedBefore) {
-			this.sender.send(false, List.of(), List.of(), position(this.sent, isWhole()), now);
+			this.sender.send(List.of(), List.of(), position(this.sent, isWhole()), now);
 		}
 	}
 
-	@Override
+	/** Handles an answer under this registration. */
 	void onAnswer(Message.Answer answer, long now) {
 		Message.Position position = answer.position();
 		if (position == null) {
@@ -141,7 +161,7 @@ final class BatchReporter extends Reporter {
 		}
 	}
 
-	@Override
+	/** Notes which reports have arrived, which even an outdated answer shows. */
 	void onReceipt(Message.Position position) {
 		this.confirmed = Math.max(this.confirmed, position.received());
 		while (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().number <= this.confirmed) {
@@ -149,14 +169,22 @@ final class BatchReporter extends Reporter {
 		}
 	}
 
-	@Override
+	/** Whether changes wait for an answer, so that its loss must be noticed early. */
 	boolean awaitsAnswer() {
 		return this.confirmed < this.awaited || this.unconfirmed.size() >= WINDOW;
 	}
 
-	@Override
+	/** Whether no change remains to be sent or repeated. */
 	boolean isSettled() {
-		return super.isSettled() && this.unconfirmed.isEmpty();
+		return this.unsent.isEmpty() && this.unconfirmed.isEmpty();
+	}
+
+	/** Sends a report to the coordinator. */
+	interface Sender {
+
+		/** Returns the number of the report. */
+		long send(List<Message.Claim> claims, List<Message.Release> released, Message.Position position, long now);
+
 	}
 
 	private static final class Batch {

@@ -44,18 +44,14 @@ public record Capacity(int maxPayloadBytes) {
 		return Math.min(this.maxPayloadBytes, MAX_BATCH_BYTES) - HEADER_BYTES;
 	}
 
-	/** The room for the content of a complete report, or of a batch with one entry. */
+	/** The room for the content of a batch with one entry. */
 	int reportBytes() {
 		return this.maxPayloadBytes - HEADER_BYTES;
 	}
 
-	/**
-	 * The size of all claims beyond which locks are refused.
-	 * @param batches whether the leader reads batches. If not, a part of the report stays
-	 * free for singletons and their checkpoints
-	 */
-	long lockBytes(boolean batches) {
-		return batches ? (long) MAX_PAYLOADS * this.maxPayloadBytes : reportBytes() - reportBytes() / 16;
+	/** The size of all claims beyond which locks are refused. */
+	long lockBytes() {
+		return (long) MAX_PAYLOADS * this.maxPayloadBytes;
 	}
 
 	/**

@@ -47,10 +47,7 @@ public interface ClaimListener {
 	 */
 	void onLost();
 
-	/**
-	 * The process has no room for the lock. That includes the reports that the leader
-	 * needs. The claim ends as after {@link #onLost}.
-	 */
+	/** The process has no room for the lock. The claim ends as after {@link #onLost}. */
 	default void onRefused() {
 		onLost();
 	}

@@ -17,6 +17,7 @@ import io.clusterboot.GroupSettings;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.M5Wire;
 import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.time.LeaseTimes;
@@ -220,6 +221,10 @@ public final class Coordinator {
 			requestRegistration(from, report.highest(), now);
 			return;
 		}
+		if (report.position() == null) {
+			// claims outside of the batches are not counted, so no answer may renew them
+			return;
+		}
 		RemoteSession session = (known != null) ? known : addSession(report, from, now);
 		if (session.isOutdated(report)) {
 			return;
@@ -248,7 +253,7 @@ public final class Coordinator {
 		if (known != null) {
 			return known.needsRegistration(report);
 		}
-		return (report.position() != null) ? report.registration() <= this.forgotten : !report.complete();
+		return report.registration() <= this.forgotten;
 	}
 
 	/**
@@ -266,7 +271,7 @@ public final class Coordinator {
 			offer = ++this.highest;
 			this.offers.put(member, offer);
 		}
-		this.output.accept(member, new Message.Registration(offer, true));
+		this.output.accept(member, new Message.Registration(offer, M5Wire.BATCHES));
 	}
 
 	private RemoteSession addSession(Message.Report report, NodeId member, long now) {

@@ -128,7 +128,7 @@ final class CoordinatorRuntime {
 		Queue<Message.KeyState> rest = new PriorityQueue<>(Comparator.comparing(CoordinatorRuntime::id));
 		owners.stream().filter((key) -> after == null || id(key).compareTo(after) > 0).forEach(rest::add);
 		OwnershipOwners.Builder page = OwnershipOwners.newBuilder().setKnown(true);
-		long room = query.getPaged() ? this.capacity.batchBytes() : Long.MAX_VALUE;
+		long room = this.capacity.batchBytes();
 		while (!rest.isEmpty() && (page.getKeysCount() == 0 || Capacity.entryBytes(rest.element()) <= room)) {
 			room -= Capacity.entryBytes(rest.element());
 			page.addKeys(MessageConverter.toWire(rest.remove()));

@@ -14,6 +14,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.NotPrimaryException;
+import io.clusterboot.internal.M5Wire;
 import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipOwners;
@@ -104,18 +105,14 @@ public final class DefaultOwnership implements Ownership {
 
 	@Override
 	public CompletableFuture<List<OwnedKey>> owners() {
-		return owners(OwnershipQuery.newBuilder().setPaged(true).build(), new ArrayList<>());
+		return owners(OwnershipQuery.newBuilder().setPaged(M5Wire.PAGED).build(), new ArrayList<>());
 	}
 
 	/** Adds one page of keys to those before it, and asks for the next one. */
 	private CompletableFuture<List<OwnedKey>> owners(OwnershipQuery query, List<OwnedKey> keys) {
 		return query(query).thenCompose((page) -> {
 			Instant now = Instant.now();
-			// a leader of the first release lists shards as locks
-			page.getKeysList()
-				.stream()
-				.filter((key) -> !(key.getLock() && ShardClaim.isShard(key.getKey())))
-				.forEach((key) -> keys.add(toOwnedKey(key, now)));
+			page.getKeysList().forEach((key) -> keys.add(toOwnedKey(key, now)));
 			if (page.getMore()) {
 				OwnershipKey last = page.getKeys(page.getKeysCount() - 1);
 				return owners(query.toBuilder().setAfter(last).build(), keys);
@@ -130,12 +127,7 @@ public final class DefaultOwnership implements Ownership {
 	 * does.
 	 */
 	public CompletableFuture<LockStatus> lock(String name) {
-		return query(OwnershipQuery.newBuilder().setPaged(true).setLock(name).build()).thenCompose((answer) -> {
-			if (!answer.hasWaiting()) {
-				return owners().thenApply((keys) -> new LockStatus(
-						keys.stream().filter((key) -> key.lock() && key.key().equals(name)).findAny().orElse(null),
-						null, List.of()));
-			}
+		return query(OwnershipQuery.newBuilder().setLock(name).build()).thenApply((answer) -> {
 			Instant now = Instant.now();
 			List<LockStatus.Waiter> waiters = answer.getWaitersList()
 				.stream()
@@ -143,7 +135,7 @@ public final class DefaultOwnership implements Ownership {
 						now.minusMillis(waiter.getAge())))
 				.toList();
 			OwnedKey holder = (answer.getKeysCount() > 0) ? toOwnedKey(answer.getKeys(0), now) : null;
-			return CompletableFuture.completedFuture(new LockStatus(holder, answer.getWaiting(), waiters));
+			return new LockStatus(holder, answer.getWaiting(), waiters);
 		});
 	}
 

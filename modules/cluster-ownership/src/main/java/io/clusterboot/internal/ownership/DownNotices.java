@@ -75,8 +75,7 @@ final class DownNotices {
 		}
 		else if (failure != null) {
 			Loggers.OWNERSHIP.warn(
-					"{} has joined again after the command down, and may have kept its keys: {}. "
-							+ "It may run an earlier release. Stop its process",
+					"{} has joined again after the command down, and may have kept its keys: {}. Stop its process",
 					downed.address(), failure.getMessage());
 		}
 	}

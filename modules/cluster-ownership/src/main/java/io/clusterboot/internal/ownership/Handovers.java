@@ -6,7 +6,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-import io.clusterboot.Capability;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
@@ -85,7 +84,7 @@ final class Handovers {
 	}
 
 	private void send(Member member) {
-		if (this.own != null && member.supports(Capability.SUCCESSION)) {
+		if (this.own != null) {
 			this.output.accept(member.id(), this.own);
 		}
 	}

@@ -1,11 +1,9 @@
 package io.clusterboot.internal.ownership;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -119,21 +117,6 @@ final class LocalClaims {
 	/** The size of all claims in a report. */
 	long bytes() {
 		return this.bytes;
-	}
-
-	/** The newest locks, without which the claims have up to this size. */
-	List<LocalClaim> locksBeyond(long maxBytes) {
-		List<LocalClaim> excess = new ArrayList<>();
-		long size = this.singletons.stream().mapToLong((claim) -> claim.bytes).sum();
-		for (LocalClaim claim : this.all.values()) {
-			if (claim.kind == ClaimKind.LOCK) {
-				size += claim.bytes;
-				if (size > maxBytes) {
-					excess.add(claim);
-				}
-			}
-		}
-		return excess;
 	}
 
 }

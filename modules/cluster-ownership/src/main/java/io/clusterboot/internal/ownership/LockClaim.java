@@ -223,17 +223,7 @@ public final class LockClaim implements ClaimListener {
 	@Override
 	public synchronized void onRefused() {
 		this.refused = true;
-		this.lost = true;
-		reportDoubt();
-		if (this.token != 0 && !this.released) {
-			interruptWork();
-			this.runtime.notices()
-				.warn("ownership.lock-not-resumed", "Lock '" + this.name
-						+ "' is lost, because the new leader runs the first release, "
-						+ "which cannot learn as many locks as this member holds. The older locks stay. "
-						+ "Check whether the work under this one is complete, and hold fewer locks during a rollback");
-		}
-		this.runtime.afterSession(this.onChange);
+		onLost();
 	}
 
 	void onAcquired() {

@@ -53,10 +53,11 @@ enum LockRefusal {
 					+ "are initialized and the web server runs. Acquire the lock in an ApplicationRunner, or in a "
 					+ "listener for the ApplicationReadyEvent"),
 
-	TOO_MANY(Reason.TOO_MANY, Level.WARN, "this member has reached its limit of locks: " + Capacity.MAX_LOCKS
-			+ " that it holds or waits for, plus " + Capacity.MAX_KEPT + " that transactions keep, and "
-			+ "fewer with a small clusterboot.messaging.max-payload-size or under a leader of the first release. "
-			+ "A transaction keeps closed locks until it ends: commit more often, or use closeNow()"),
+	TOO_MANY(Reason.TOO_MANY, Level.WARN,
+			"this member has reached its limit of locks: " + Capacity.MAX_LOCKS + " that it holds or waits for, plus "
+					+ Capacity.MAX_KEPT + " that transactions keep, and "
+					+ "fewer with a small clusterboot.messaging.max-payload-size. "
+					+ "A transaction keeps closed locks until it ends: commit more often, or use closeNow()"),
 
 	STOPPED(Reason.STOPPED, Level.INFO, "this member leaves the cluster");
 

@@ -11,12 +11,11 @@ import org.jspecify.annotations.Nullable;
  * What the leader knows about one lock.
  *
  * @param holder null if the lock is free
- * @param waiting how many attempts wait; null if the leader runs an earlier release,
- * which does not tell
+ * @param waiting how many attempts wait
  * @param waiters up to {@value #MAX_WAITERS} of them, in the order in which they get the
  * lock
  */
-public record LockStatus(@Nullable OwnedKey holder, @Nullable Integer waiting, List<Waiter> waiters) {
+public record LockStatus(@Nullable OwnedKey holder, int waiting, List<Waiter> waiters) {
 
 	static final int MAX_WAITERS = 100;
 

@@ -62,7 +62,7 @@ final class RemoteClaim {
 	}
 
 	private boolean isRefusedBy(RemoteClaim holder, long now) {
-		boolean answers = holder.session.checked != 0 && now < holder.session.reportedAt + Coordinator.RECENT_MS;
+		boolean answers = now < holder.session.reportedAt + Coordinator.RECENT_MS;
 		return !answers || (holder == this.asked && holder.session.checked >= this.check);
 	}
 

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import io.clusterboot.NodeId;
@@ -41,7 +42,7 @@ final class RemoteSession {
 
 	long reportedAt = Validity.NEVER;
 
-	/** The last check that the process has fulfilled; 0 if its build knows none. */
+	/** The last check that the process has fulfilled. */
 	long checked;
 
 	private long check = 1;
@@ -55,8 +56,6 @@ final class RemoteSession {
 
 	/** The claims so far, while the process lists all; otherwise null. */
 	private @Nullable Set<Long> listed;
-
-	private boolean batches;
 
 	/** Whether claims have ended here that the batches of the process still have. */
 	private boolean expired;
@@ -85,7 +84,7 @@ final class RemoteSession {
 
 	/** Whether a report is so old that it must not even prolong the lease. */
 	boolean isOutdated(Message.Report report) {
-		return report.registration() < this.registration || (report.complete() && report.number() < this.number);
+		return report.registration() < this.registration;
 	}
 
 	/** Whether the process must register again, and list its claims anew. */
@@ -98,20 +97,14 @@ final class RemoteSession {
 	 * @return whether its changes are the next ones
 	 */
 	boolean onReport(NodeId from, Message.Report report, long now) {
-		Message.Position position = report.position();
+		Message.Position position = Objects.requireNonNull(report.position());
 		if (report.registration() > this.registration) {
-			onRegistered(report.registration(), position != null);
+			onRegistered(report.registration());
 		}
 		this.member = from;
 		this.number = Math.max(this.number, report.number());
 		this.sentAt = Math.max(this.sentAt, report.sentAt());
 		this.reportedAt = now;
-		if (position == null) {
-			if (report.complete()) {
-				this.listed = new HashSet<>();
-			}
-			return true;
-		}
 		while (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().number <= position.received()) {
 			this.unconfirmed.removeFirst();
 			this.repeatPause = FIRST_REPEAT_PAUSE_MS;
@@ -128,10 +121,9 @@ final class RemoteSession {
 		return isNext;
 	}
 
-	private void onRegistered(long registration, boolean batches) {
+	private void onRegistered(long registration) {
 		this.registration = registration;
-		this.batches = batches;
-		this.listed = batches ? new HashSet<>() : null;
+		this.listed = new HashSet<>();
 		this.expired = false;
 		this.received = 0;
 		this.sent = 0;
@@ -152,8 +144,8 @@ final class RemoteSession {
 	 */
 	List<RemoteClaim> endList(Message.Report report) {
 		Set<Long> listed = this.listed;
-		Message.Position position = report.position();
-		if (listed == null || (position != null && !(position.whole() && position.sent() <= this.received))) {
+		Message.Position position = Objects.requireNonNull(report.position());
+		if (listed == null || !position.whole() || position.sent() > this.received) {
 			return List.of();
 		}
 		this.listed = null;
@@ -178,7 +170,7 @@ final class RemoteSession {
 		this.news.clear();
 		this.unconfirmed.clear();
 		this.isNew = false;
-		this.expired = this.batches;
+		this.expired = true;
 	}
 
 	boolean mayWork() {
@@ -210,7 +202,7 @@ final class RemoteSession {
 	 * it names each one that is revoked.
 	 */
 	List<Message.Answer> answers(long highest, int factor, Capacity capacity, FreedLocks freed, long now) {
-		int maxRevoked = this.batches ? capacity.batchBytes() / 4 / Capacity.NUMBER_BYTES : Integer.MAX_VALUE;
+		int maxRevoked = capacity.batchBytes() / 4 / Capacity.NUMBER_BYTES;
 		List<Long> revoked = this.revoked.isEmpty() ? List.of() : this.revoked.stream().limit(maxRevoked).toList();
 		boolean renews = !isListing() && revoked.size() == this.revoked.size();
 		List<Message.Answer> answers = new ArrayList<>(1);
@@ -224,9 +216,7 @@ final class RemoteSession {
 			Batch batch = nextBatch(capacity.batchBytes() - revoked.size() * Capacity.NUMBER_BYTES, freed, now);
 			if (batch.bytes > 0) {
 				this.sent++;
-				if (this.batches) {
-					this.unconfirmed.add(batch);
-				}
+				this.unconfirmed.add(batch);
 				answers.add(answer(batch, highest, factor, revoked, true));
 			}
 		}
@@ -248,7 +238,7 @@ final class RemoteSession {
 	private Message.Answer answer(Batch batch, long highest, int factor, List<Long> revoked, boolean renews) {
 		return new Message.Answer(this.registration, this.number, this.sentAt, highest, batch.grants, revoked,
 				batch.recalled, batch.waiting, batch.keys,
-				this.batches ? new Message.Position(batch.number, this.received, renews, this.check) : null, factor);
+				new Message.Position(batch.number, this.received, renews, this.check), factor);
 	}
 
 	/** The news in one answer. */

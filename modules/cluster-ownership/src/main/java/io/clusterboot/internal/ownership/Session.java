@@ -11,7 +11,6 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-import io.clusterboot.Capability;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Claims keys for one process, and renews the lease under which it owns them. A session
  * without claims sends nothing. It outlives the incarnations of its node, so a process
  * that rejoins in time keeps its keys, unless a command has removed it. A
- * {@link Reporter} decides what the reports hold. Times are monotonic ms.
+ * {@link BatchReporter} decides what the reports hold. Times are monotonic ms.
  */
 public final class Session {
 
@@ -50,10 +49,7 @@ public final class Session {
 
 	private long numbers;
 
-	private Reporter reporter;
-
-	/** Whether the present leader reads batches, as far as this process knows. */
-	private boolean batches = true;
+	private BatchReporter reporter;
 
 	/** This node when it was a member last. */
 	private @Nullable NodeId self;
@@ -126,7 +122,7 @@ public final class Session {
 		this.capacity = capacity;
 		this.output = output;
 		this.listeners = listeners;
-		this.reporter = new CompleteReporter(this::report, capacity, this.claims, listeners);
+		this.reporter = new BatchReporter(this::report, capacity);
 	}
 
 	/** Whether the lease is valid, so that the owner of a key may start new work. */
@@ -148,8 +144,7 @@ public final class Session {
 	boolean hasRoomFor(String lock, int kept) {
 		int bytes = Capacity.entryBytes(lock, Checkpoint.NONE);
 		return this.claims.locks() + this.downed.withheld() < Capacity.MAX_LOCKS + Math.min(kept, Capacity.MAX_KEPT)
-				&& bytes <= this.capacity.batchBytes()
-				&& this.claims.bytes() + bytes <= this.capacity.lockBytes(this.batches);
+				&& bytes <= this.capacity.batchBytes() && this.claims.bytes() + bytes <= this.capacity.lockBytes();
 	}
 
 	/**
@@ -275,12 +270,7 @@ public final class Session {
 			return;
 		}
 		this.retryPause = this.leader.equals(before) ? this.retryPause : RETRY_MS;
-		if (this.leader.equals(this.coordinator)) {
-			this.batches = this.reporter instanceof BatchReporter;
-			return;
-		}
-		this.batches = state.member(this.leader).filter((member) -> member.supports(Capability.SUCCESSION)).isPresent();
-		if (!this.leader.equals(before)) {
+		if (!this.leader.equals(this.coordinator) && !this.leader.equals(before)) {
 			this.answeredAt = Validity.NEVER;
 			this.appliedAt = Validity.NEVER;
 			if (this.reportAt != Long.MAX_VALUE) {
@@ -297,13 +287,7 @@ public final class Session {
 			this.registration = request.registration();
 			this.coordinator = from;
 			this.answeredAt = now;
-			this.batches = request.batches();
-			if (request.batches()) {
-				this.reporter = new BatchReporter(this::report, this.capacity, this.reporter, this.claims);
-			}
-			else if (!(this.reporter instanceof CompleteReporter)) {
-				this.reporter = new CompleteReporter(this::report, this.capacity, this.claims, this.listeners);
-			}
+			this.reporter = this.reporter.restart(this.claims);
 		}
 		if (from.equals(this.coordinator)) {
 			this.reporter.renew(now);
@@ -376,14 +360,9 @@ public final class Session {
 	private void onGrant(Message.Grant grant, long now) {
 		LocalClaim claim = this.claims.get(grant.number());
 		if (claim == null) {
-			if (this.reporter instanceof CompleteReporter) {
-				// a late report has revived the claim, which a batch cannot do
-				this.lastChange = report(false, List.of(),
-						List.of(new Message.Release(grant.number(), grant.checkpoint(), false)), null, now);
-				this.reportAt = Math.min(this.reportAt, now + pause(now));
-			}
+			return;
 		}
-		else if (!claim.isOwner() && isDowned(claim.kind, claim.key)) {
+		if (!claim.isOwner() && isDowned(claim.kind, claim.key)) {
 			onRevoked(claim.number);
 		}
 		else if (!claim.isOwner()) {
@@ -565,23 +544,22 @@ public final class Session {
 	/** Asks for a registration. No leader reads the claims of a report without one. */
 	private void apply(NodeId to, long now) {
 		this.appliedAt = now;
-		send(to, 0, false, List.of(), List.of(), null, now);
+		send(to, 0, List.of(), List.of(), null, now);
 	}
 
-	private long report(boolean complete, List<Message.Claim> claims, List<Message.Release> released,
+	private long report(List<Message.Claim> claims, List<Message.Release> released, Message.Position position,
+			long now) {
+		return send(Objects.requireNonNull(this.coordinator), this.registration, claims, released, position, now);
+	}
+
+	private long send(NodeId to, long registration, List<Message.Claim> claims, List<Message.Release> released,
 			Message.@Nullable Position position, long now) {
-		return send(Objects.requireNonNull(this.coordinator), this.registration, complete, claims, released, position,
-				now);
-	}
-
-	private long send(NodeId to, long registration, boolean complete, List<Message.Claim> claims,
-			List<Message.Release> released, Message.@Nullable Position position, long now) {
 		long startedAt = this.startedAt.getAsLong();
 		this.reportedAt = now;
 		this.output.accept(to,
 				new Message.Report(this.process, registration, ++this.reports, now, this.highest, now - startedAt,
 						now - Math.max(startedAt, this.rejoinedAt), Math.max(now, this.watch.formerOwnersUntil()) - now,
-						LeaseTimes.PLAIN.end(), complete, claims, released, position));
+						LeaseTimes.PLAIN.end(), false, claims, released, position));
 		return this.reports;
 	}
 

@@ -132,14 +132,6 @@ class ClosedLockTests {
 	}
 
 	@Test
-	void aBuildThatKnowsNoChecksDelaysNoRefusal() {
-		this.processes.carrier = (message, receiver) -> receiver.accept(withoutCheck(message));
-		this.processes.lead(4);
-		this.asker.claim(LOCK, "stock");
-		assertOnlyAnswer(SessionOutput.Waiting.class);
-	}
-
-	@Test
 	void aFreeLockAndALongWaitNeedNoFurtherMessage() {
 		int before = sent();
 		this.asker.release(this.asker.claim(LOCK, "free"));
@@ -219,25 +211,6 @@ class ClosedLockTests {
 
 	private static boolean isReportOf(int process, Message message) {
 		return message instanceof Message.Report report && report.process() == process;
-	}
-
-	private static Message withoutCheck(Message message) {
-		if (message instanceof Message.Report report && report.position() != null) {
-			return new Message.Report(report.process(), report.registration(), report.number(), report.sentAt(),
-					report.highest(), report.runningFor(), report.remembersFor(), report.formerOwnersFor(),
-					report.otherGroupFor(), report.complete(), report.claims(), report.released(),
-					withoutCheck(report.position()));
-		}
-		if (message instanceof Message.Answer answer && answer.position() != null) {
-			return new Message.Answer(answer.registration(), answer.number(), answer.sentAt(), answer.highest(),
-					answer.grants(), answer.revoked(), answer.recalled(), answer.waiting(), answer.keys(),
-					withoutCheck(answer.position()), 1);
-		}
-		return message;
-	}
-
-	private static Message.Position withoutCheck(Message.Position position) {
-		return new Message.Position(position.sent(), position.received(), position.whole(), 0);
 	}
 
 	private record Attempt(long claim, long closedBefore) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,7 +32,7 @@ class ManyLocksTests {
 	@Tag("slow")
 	@Tag("patient")
 	void aRenewalHasNoClaimsAndANewLeaderLearnsTwentyThousandLongNames() {
-		Processes processes = recorded(Capacity.DEFAULT, UnaryOperator.identity());
+		Processes processes = recorded(Capacity.DEFAULT);
 		Processes.Process holder = processes.get(2);
 		String prefix = "€".repeat(KeyNames.MAX_LENGTH + 59);
 		IntStream.range(0, 20_000).forEach((i) -> holder.session.claim(ClaimKind.LOCK, prefix + i, processes.now));
@@ -76,7 +75,7 @@ class ManyLocksTests {
 
 	@Test
 	void aSlowLeaderGetsEachClaimOnce() {
-		Processes processes = recorded(SMALL, UnaryOperator.identity());
+		Processes processes = recorded(SMALL);
 		processes.hold();
 		hold(processes.get(2), 100);
 		processes.pass(2000);
@@ -88,42 +87,11 @@ class ManyLocksTests {
 	}
 
 	@Test
-	void aLeaderOfTheFirstReleaseGetsCompleteReportsAndNoLockThatDoesNotFit() {
-		Processes processes = recorded(SMALL, ManyLocksTests::ofFirstRelease);
-		Processes.Process holder = processes.get(2);
-		int held = hold(holder, 100);
-		assertThat(held).isBetween(10, 20);
-		this.messages.clear();
+	void aProcessHasRoomForTheLocksOfThirtyTwoMessages() {
+		Processes processes = recorded(SMALL);
+		assertThat(hold(processes.get(2), 1000)).isBetween(550, 600);
 		processes.pass(2 * LeaseTimes.PLAIN.end());
-		assertThat(this.messages).filteredOn(Message.Report.class::isInstance)
-			.map(Message.Report.class::cast)
-			.isNotEmpty()
-			.allMatch((report) -> report.complete() && report.claims().size() == held);
-		assertThat(holder.isValid()).isTrue();
-	}
-
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void theNewestLocksEndBeforeALeaderOfTheFirstReleaseLearnsTheOthers(boolean workEnds) {
-		Processes processes = new Processes(3, false, SMALL);
-		Processes.Process holder = processes.get(2);
-		hold(holder, 100);
-		holder.outputs.clear();
-		record(processes, SMALL, ManyLocksTests::ofFirstRelease);
-		processes.lead(3);
-		long rival = processes.get(1).claim(ClaimKind.LOCK, "lock-99");
-		List<Long> refused = holder.outputs.stream().map((output) -> ((SessionOutput.Refused) output).claim()).toList();
-		assertThat(refused).contains(100L).doesNotContain(1L);
-		processes.pass(workEnds ? 500 : LeaseTimes.STOP_TIMEOUT_MS - 10);
-		assertThat(processes.get(1).token(rival)).as("while work may run").isZero();
-		if (workEnds) {
-			refused.forEach(holder::release);
-		}
-		processes.pass(400);
-		assertThat(processes.get(1).token(rival)).isPositive();
-		processes.pass(2 * LeaseTimes.PLAIN.end());
-		assertThat(holder.outputs).hasSameSizeAs(refused);
-		assertThat(processes.get(3).coordinator.owners(processes.now)).hasSize(101 - refused.size());
+		assertThat(processes.get(2).isValid()).isTrue();
 	}
 
 	@ParameterizedTest
@@ -175,23 +143,14 @@ class ManyLocksTests {
 			.map(Message.KeyState::key)).containsExactlyInAnyOrderElementsOf(holders.owners.keySet());
 	}
 
-	private Processes recorded(Capacity capacity, UnaryOperator<Message> change) {
+	private Processes recorded(Capacity capacity) {
 		Processes processes = new Processes(3, false, capacity);
-		record(processes, capacity, change);
-		return processes;
-	}
-
-	private void record(Processes processes, Capacity capacity, UnaryOperator<Message> change) {
 		processes.carrier = (message, receiver) -> {
 			assertThat(size(message)).isLessThanOrEqualTo(capacity.maxPayloadBytes());
 			this.messages.add(message);
-			receiver.accept(change.apply(message));
+			receiver.accept(message);
 		};
-	}
-
-	private static Message ofFirstRelease(Message message) {
-		return (message instanceof Message.Registration request)
-				? new Message.Registration(request.registration(), false) : message;
+		return processes;
 	}
 
 	/** Claims locks as far as there is room, and returns their number. */

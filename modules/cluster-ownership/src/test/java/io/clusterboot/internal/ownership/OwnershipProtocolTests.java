@@ -206,9 +206,9 @@ class OwnershipProtocolTests {
 		long second = process.claim(SINGLETON, "job");
 		long now = this.processes.now;
 		Message.Grant grant = new Message.Grant(second, 9L << 20, Checkpoint.NONE, true, Vacancy.UNKNOWN);
-		process.session.onRegistration(Processes.node(2), new Message.Registration(8L << 20, false), now);
+		process.session.onRegistration(Processes.node(2), new Message.Registration(8L << 20, true), now);
 		process.session.onAnswer(Processes.node(2), new Message.Answer(8L << 20, 1, now, 9L << 20, List.of(grant),
-				List.of(), List.of(), List.of(), List.of(), null, 1), now);
+				List.of(), List.of(), List.of(), List.of(), new Message.Position(1, 1, true, 1), 1), now);
 		assertThat(process.token(second)).isPositive();
 		this.processes.pass(LeaseTimes.VALIDITY_MS);
 		assertThat(process.hasLost(second)).isTrue();

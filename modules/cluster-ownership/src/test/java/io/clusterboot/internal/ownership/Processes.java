@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-import io.clusterboot.Capability;
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Evidence;
@@ -241,7 +240,6 @@ final class Processes {
 				.status(this.statuses.getOrDefault(number, MemberStatus.UP))
 				.reachable(!this.unreachable.containsKey(number))
 				.metadata(metadata)
-				.capabilities(Set.of(Capability.SUCCESSION))
 				.build());
 		});
 		List<Unreachability> reports = this.unreachable.entrySet()
