@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.stores.jdbc.Connections;
+import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
 import io.clusterboot.internal.stores.jdbc.PostgresServer;
 import io.clusterboot.internal.stores.kubernetes.FakeApiServer;
 import org.junit.jupiter.api.AutoClose;
@@ -20,12 +23,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks format version 1 of the tables and the Kubernetes Lease: both builds store the
  * same, and each of them continues with what the other one has stored. The present build
- * also continues with what the {@link FirstRelease} has stored.
+ * also continues with the fixtures. Each was recorded from a build of the commit that
+ * introduced its format, and after which its folder is named, so it never changes.
  */
 class ReleasedStoresIT {
 
@@ -161,36 +167,102 @@ class ReleasedStoresIT {
 	}
 
 	@Test
-	void opensTheTableOfTheFirstRelease() {
+	void opensTheRecordedTableOfLeases() {
 		Store store = tables.get(Build.PRESENT);
 		dropTables();
 		store.acquire("created", "first", LONG_SECONDS);
 		List<String> created = definition(database, "clusterboot_lease");
 		dropTables();
-		database.execute(FirstRelease.text("clusterboot_lease.sql"));
+		database.execute(fixture("439da3da/clusterboot_lease.sql"));
 		// As if the rows had just been written.
 		database.execute("UPDATE clusterboot_lease SET valid_until = valid_until + "
 				+ "(SELECT CURRENT_TIMESTAMP - valid_until FROM clusterboot_lease WHERE lease_name = 'expired')");
 		assertThat(created).as("the table").isEqualTo(definition(database, "clusterboot_lease"));
-		assertContinuesAfterTheFirstRelease(store);
+		assertContinuesWithTheRecordedLeases(store);
 	}
 
 	@Test
-	void opensTheKubernetesLeasesOfTheFirstRelease() {
+	void opensTheRecordedKubernetesLeases() {
 		Store store = leases.get(Build.PRESENT);
 		api.deleteLeases();
 		store.acquire("created", "first", LONG_SECONDS);
 		ObjectNode created = withoutTime(api.lease("clusterboot-created"));
-		api.deleteLeases();
-		JsonMapper.shared()
-			.readTree(FirstRelease.text("leases.json"))
-			.forEach((lease) -> api.restore((ObjectNode) lease));
+		restoreLeases("439da3da/leases.json");
 		assertThat((Object) created).as("the Lease").isEqualTo(withoutTime(api.lease("clusterboot-created")));
-		assertContinuesAfterTheFirstRelease(store);
+		assertContinuesWithTheRecordedLeases(store);
+	}
+
+	@Test
+	void opensTheRecordedTableOfEntries() {
+		Store store = tables.get(Build.PRESENT);
+		dropTables();
+		store.send("PUT", "created/entry?owner=first&version=1");
+		List<String> created = definition(database, "clusterboot_lease_entry");
+		restoreTables();
+		assertThat(created).as("the table").isEqualTo(definition(database, "clusterboot_lease_entry"));
+		assertContinuesWithTheRecordedEntries(store, 63469212, 63469213);
+	}
+
+	@Test
+	void opensTheRecordedAnnotationsOfTheLease() {
+		restoreLeases("3b0a1ecd/leases.json");
+		assertContinuesWithTheRecordedEntries(leases.get(Build.PRESENT), 63469218, 63469218);
+	}
+
+	@Test
+	void opensTheRecordedTableOfNodes() {
+		restoreTables();
+		assertThat(definition(schemaOf(Build.PRESENT), "clusterboot_node")).as("the table")
+			.isEqualTo(definition(database, "clusterboot_node"));
+		NodeAddress self = new NodeAddress("second", 7946);
+		try (Connections connections = new Connections(new DriverManagerDataSource(server.url(), "postgres", ""),
+				false)) {
+			JdbcContactPoints contactPoints = new JdbcContactPoints(connections);
+			contactPoints.register("shop", self);
+			assertThat(contactPoints.findContactPoints()).containsExactly(self, new NodeAddress("first", 7946));
+		}
+	}
+
+	/** Restores all three tables, as if their rows had just been written. */
+	private static void restoreTables() {
+		dropTables();
+		database.execute(fixture("3b0a1ecd/tables.sql"));
+		String micros = database.query("""
+				SELECT CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000000 AS BIGINT) - for_until_micros
+				FROM clusterboot_lease_entry WHERE lease_name = 'free'""").get(0);
+		database.execute("""
+				UPDATE clusterboot_lease SET valid_until = valid_until + INTERVAL '%1$s microseconds';
+				UPDATE clusterboot_lease_entry
+				SET for_until_micros = for_until_micros + %1$s, short_until_micros = short_until_micros + %1$s;
+				UPDATE clusterboot_node SET valid_until_micros = valid_until_micros + %1$s""".formatted(micros));
+	}
+
+	private static void restoreLeases(String fixture) {
+		api.deleteLeases();
+		JsonMapper.shared().readTree(fixture(fixture)).forEach((lease) -> api.restore((ObjectNode) lease));
+	}
+
+	private static String fixture(String name) {
+		return Build.PRESENT.read("cluster-system-tests/src/test/resources/" + name);
+	}
+
+	/** The owner "first" has taken both leases, for 20,000 and 21,000 days. */
+	private static void assertContinuesWithTheRecordedEntries(Store store, long heldToken, long freeToken) {
+		JsonNode held = store.send("GET", "taken/entry");
+		assertThat(describe(held)).isEqualTo("first:7946#1 %d 3 [north:7946#1, south:7946#1] 3000 false", heldToken);
+		assertThat(Duration.parse(held.required("shortLeft").asString()).toDays()).isBetween(19_999L, 20_000L);
+		assertThat(Duration.parse(held.required("longLeft").asString()).toDays()).isBetween(20_999L, 21_000L);
+		JsonNode free = store.send("GET", "free/entry");
+		assertThat(describe(free)).isEqualTo(" %d 3 [] 3000 true", freeToken);
+		String revision = URLEncoder.encode(free.required("revision").asString(), StandardCharsets.UTF_8);
+		assertThat(
+				store.send("PUT", "free/entry?owner=second&version=4&revision=" + revision).required("token").asLong())
+			.as("token after a release")
+			.isEqualTo(freeToken + 1);
 	}
 
 	/** The owner "first" has acquired each of these leases with the token 2. */
-	private static void assertContinuesAfterTheFirstRelease(Store store) {
+	private static void assertContinuesWithTheRecordedLeases(Store store) {
 		assertThat(store.acquire("Held_1", "second", LONG_SECONDS).isNull()).as("a valid lease is refused").isTrue();
 		assertThat(store.acquire("Held_1", "first", LONG_SECONDS).asLong()).as("token after a renewal").isEqualTo(2);
 		assertThat(store.acquire("released", "second", LONG_SECONDS).asLong()).as("token after a release").isEqualTo(3);
@@ -205,7 +277,7 @@ class ReleasedStoresIT {
 	}
 
 	private static void dropTables() {
-		database.execute("DROP TABLE IF EXISTS clusterboot_lease, clusterboot_lease_entry");
+		database.execute("DROP TABLE IF EXISTS clusterboot_lease, clusterboot_lease_entry, clusterboot_node");
 	}
 
 	private static List<String> definition(Database schema, String table) {
