@@ -3,7 +3,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { base, dist, repository } from '../paths.js';
 
 const ALERTS = 'deploy/monitoring/alerts.yaml';
-const RELEASES = ['439da3da', '3b0a1ecd', 'a1f88f72', 'cbd9159b'];
+const RELEASE = readFileSync(`${repository}/.ci/released`, 'utf8').match(/^readonly COMMIT=(\w+)$/m)![1];
+const RELEASED_ALERTS = `${RELEASE}:${ALERTS}`;
 
 function runbooksOf(source: string, alerts: string): { source: string; href: string }[] {
   const links = [...alerts.matchAll(/^\s*runbook: *["']?([^\s"']+)/gm)].map(([, href]) => ({ source, href: href! }));
@@ -13,11 +14,10 @@ function runbooksOf(source: string, alerts: string): { source: string; href: str
   return links;
 }
 
-/** The links that alerts print. The alerts of the releases are still in use. */
+/** The links that alerts print. The alerts of the release are still in use. */
 export const runbooks = [
   ...runbooksOf(ALERTS, readFileSync(`${repository}/${ALERTS}`, 'utf8')),
-  ...RELEASES.map((commit) => `${commit}:${ALERTS}`)
-    .flatMap((file) => runbooksOf(file, execFileSync('git', ['show', file], { encoding: 'utf8' }))),
+  ...runbooksOf(RELEASED_ALERTS, execFileSync('git', ['show', RELEASED_ALERTS], { encoding: 'utf8' })),
 ];
 
 /** Makes the address of the site, followed by what an alert prints, lead to the page. */

@@ -36,8 +36,6 @@
 		<dependency>
 			<groupId>com.bucket4j</groupId>
 			<artifactId>bucket4j_jdk17-core</artifactId>
-			<!-- The parent of 0.1.0-M2 does not manage it. -->
-			<version>8.21.0</version>
 		</dependency>
 		<dependency>
 			<groupId>org.postgresql</groupId>

@@ -1,8 +1,10 @@
 spring:
+  application.name: shop
   task.scheduling.pool.size: 4
 clusterboot:
   roles: [ pricing ]
   app-version: 1.0.0
+  bucket4j.enabled: true
   cache.names: [ prices ]
   metadata.zone: north
   security.allow-commands: true

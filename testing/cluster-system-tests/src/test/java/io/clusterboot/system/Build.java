@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 enum Build {
 
-	RELEASED("target/released/" + release()), PRESENT(".");
+	RELEASED("target/released"), PRESENT(".");
 
 	private static final String APPLICATION = "testing/cluster-system-tests/released-application";
 
@@ -36,26 +36,6 @@ enum Build {
 
 	Build(String directory) {
 		this.root = Project.ROOT.resolve(directory).normalize();
-	}
-
-	private static String release() {
-		return System.getProperty("released.name", "0.1.0-M4");
-	}
-
-	/**
-	 * Returns whether the release has what came with 0.1.0-M3: standby, rate limits,
-	 * look-ups, problems and the replica report.
-	 */
-	static boolean releaseIsAtLeastM3() {
-		return !release().equals("0.1.0-M2");
-	}
-
-	/**
-	 * Returns whether the release has what came with 0.1.0-M4, such as entities that are
-	 * always on.
-	 */
-	static boolean releaseIsAtLeastM4() {
-		return releaseIsAtLeastM3() && !release().equals("0.1.0-M3");
 	}
 
 	/** Returns the build that has the jar with this URL. */

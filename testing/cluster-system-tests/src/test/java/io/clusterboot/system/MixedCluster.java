@@ -43,13 +43,17 @@ final class MixedCluster {
 	void check() {
 		awaitMembers();
 		awaitRoleLeaders();
-		if (Build.releaseIsAtLeastM3()) {
-			checkRateLimits();
-			awaitLookUps();
-		}
-		if (Build.releaseIsAtLeastM4()) {
-			awaitShelves();
-		}
+		checkRateLimits();
+		awaitLookUps();
+		awaitShelves();
+		awaitServices();
+	}
+
+	/** Each node knows the handlers of all members, and reaches the singleton. */
+	private void awaitServices() {
+		awaitAtEachNode("/actuator/cluster/services", "the handlers of all members",
+				(json) -> json.findValuesAsString("handlersKnown").equals(List.of("true", "true", "true")));
+		awaitAtEachNode("/auction", "an answer of the singleton", (answer) -> answer.has("api"));
 	}
 
 	/** The entities that are always on have moved without a call. */
@@ -116,9 +120,6 @@ final class MixedCluster {
 
 	/** A command at one node takes the singletons away from another, and is undone. */
 	void checkStandby(ClusterProcess commander, ClusterProcess member) {
-		if (!Build.releaseIsAtLeastM3()) {
-			return;
-		}
 		String move = "{\"operation\":\"move\",\"singleton\":\"inventory\",\"to\":\"%s\"}".formatted(member.address());
 		Fleet.until(
 				() -> commander.report().filter((report) -> ownsSingletons(report, member)).isPresent()

@@ -16,12 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.clusterboot.system.UpgradeSteps.Kind;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.launcher.Launcher;
-
-import org.springframework.util.function.ThrowingFunction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,13 +35,11 @@ class ReleaseTestsIT {
 
 	private static final int JVM_TIMEOUT_MINUTES = 20;
 
-	private static final int MAX_UNLINKED_PERCENT = 5;
-
-	private static final String CONTRACT = "cluster-spring-boot-autoconfigure/src/test/java/com/example/contract";
+	private static final String WANTED = System.getProperty("released.tests", "changed");
 
 	private static List<ReleasedTestClass> classes;
 
-	private static List<String> exceptions;
+	private static UpgradeSteps steps;
 
 	@TempDir
 	private static Path launcher;
@@ -50,41 +47,10 @@ class ReleaseTestsIT {
 	@BeforeAll
 	static void prepare() throws IOException {
 		classes = ReleasedTestClass.findAll();
-		exceptions = Build.PRESENT.read(".ci/released-exceptions.txt")
-			.lines()
-			.filter((line) -> !line.isBlank() && !line.startsWith("#"))
-			.toList();
+		steps = UpgradeSteps.read();
 		String file = TestLauncher.class.getName().replace('.', '/') + ".class";
 		Files.createDirectories(launcher.resolve(file).getParent());
 		Files.copy(Path.of("target/test-classes", file), launcher.resolve(file));
-	}
-
-	@Test
-	void eachExceptionNamesOneChosenTestAndItsReason() {
-		assertThat(exceptions).allSatisfy((line) -> {
-			assertThat(line).matches("\\w+#\\w+ (corrected|restored|not promised): \\S.*");
-			assertThat(
-					classes.stream().filter((test) -> test.methods().anyMatch((method) -> names(line, test, method))))
-				.as("the release's tests of the public API with this name")
-				.hasSize(1);
-		});
-	}
-
-	/**
-	 * It compares the names of methods, because a test may have moved to the contract.
-	 */
-	@Test
-	void noExceptionNamesAContractTest() throws IOException {
-		try (Stream<Path> files = Files.walk(Build.PRESENT.file(CONTRACT))) {
-			String contract = files.filter(Files::isRegularFile)
-				.map(ThrowingFunction.<Path, String>of(Files::readString))
-				.collect(Collectors.joining());
-			assertThat(exceptions.stream()
-				.filter((line) -> line.contains("ContractTests#")
-						|| contract.contains(line.replaceFirst("\\w+#(\\w+).*", "void $1("))))
-				.as("exceptions for contract tests")
-				.isEmpty();
-		}
 	}
 
 	@Test
@@ -102,35 +68,56 @@ class ReleaseTestsIT {
 		}));
 		for (ReleasedTestClass test : wanted) {
 			String prefix = test.name() + "#";
-			if (!starting(TestLauncher.FAILED + prefix, results).isEmpty()) {
+			if (!steps.unlisted(Kind.TEST, failed(test, results).toList()).isEmpty()) {
 				System.out.println("Running again, alone: " + test.name());
 				results.removeIf((line) -> line.startsWith(prefix, line.indexOf(' ') + 1));
 				results.addAll(run(List.of(test)));
 			}
 		}
-		assertThat(starting(TestLauncher.FAILED, results)).as("tests of the release that this build breaks").isEmpty();
 		assertThat(starting(TestLauncher.PASSED, results)).as("tests that have passed").isNotEmpty();
-		assertThat(wanted.stream().flatMap((test) -> unlinked(test, results)))
-			.as("tests that cannot run, because an internal type or member is gone")
-			.hasSizeLessThanOrEqualTo(
-					classes.stream().flatMap(ReleasedTestClass::methods).toList().size() * MAX_UNLINKED_PERCENT / 100);
+		List<String> changes = wanted.stream()
+			.flatMap((test) -> Stream.concat(failed(test, results), lost(test, results)))
+			.toList();
+		if (List.of("changed", "all").contains(WANTED)) {
+			steps.assertListsExactly(Kind.TEST, changes);
+		}
+		else {
+			assertThat(steps.unlisted(Kind.TEST, changes)).as("tests of the release that this build breaks").isEmpty();
+		}
 	}
 
-	private static Stream<String> unlinked(ReleasedTestClass test, Collection<String> results) {
-		boolean wholeClass = !starting(TestLauncher.UNLINKED + test.name() + "#* ", results).isEmpty();
+	/**
+	 * Returns names such as {@code ShopTests#sells}, with {@code *} for a whole class.
+	 */
+	private static Stream<String> failed(ReleasedTestClass test, Collection<String> results) {
+		return starting(TestLauncher.FAILED + test.name() + "#", results).stream()
+			.map((line) -> test.nameOf(line.substring(line.indexOf('#') + 1).split(" ", 2)[0]));
+	}
+
+	/**
+	 * Returns the tests that need a type or member that is gone, unless this build has
+	 * ported them.
+	 */
+	private static Stream<String> lost(ReleasedTestClass test, Collection<String> results) {
+		String prefix = TestLauncher.UNLINKED + test.name() + "#";
+		boolean wholeClass = !starting(prefix + "* ", results).isEmpty();
 		return test.methods()
-			.map((method) -> test.name() + "#" + method)
-			.filter((name) -> wholeClass || !starting(TestLauncher.UNLINKED + name + " ", results).isEmpty());
+			.filter((method) -> wholeClass || !starting(prefix + method + " ", results).isEmpty())
+			.filter((method) -> !test.isInThisBuild(method) || steps.covers(Kind.TEST, test.nameOf(method)))
+			.map(test::nameOf);
 	}
 
 	private static List<ReleasedTestClass> wanted() {
-		String wanted = System.getProperty("released.tests", "changed");
-		return classes.stream().filter((test) -> switch (wanted) {
+		return classes.stream().filter((test) -> switch (WANTED) {
 			case "all" -> true;
 			// Directly after a release, nothing has changed.
-			case "changed" -> test.hasChanged() || test.equals(classes.get(0));
-			default -> test.type().getSimpleName().matches(wanted);
+			case "changed" -> test.hasChanged() || isListed(test) || test.equals(classes.get(0));
+			default -> test.type().getSimpleName().matches(WANTED);
 		}).toList();
+	}
+
+	private static boolean isListed(ReleasedTestClass test) {
+		return test.methods().anyMatch((method) -> steps.covers(Kind.TEST, test.nameOf(method)));
 	}
 
 	/** Splits the large modules. The small ones come last, and fill the gaps. */
@@ -156,7 +143,7 @@ class ReleaseTestsIT {
 		command
 			.addAll(List.of("-ea", "-Djqwik.database=", "-Djunit.jupiter.execution.timeout.testable.method.default=5m",
 					"-cp", classPath(module), TestLauncher.class.getName(), report.toString()));
-		tests.forEach((test) -> command.add(test.name() + "#" + String.join("#", leftOut(test))));
+		tests.forEach((test) -> command.add(test.name()));
 		Process jvm = new ProcessBuilder(command).directory(Build.RELEASED.file(module).toFile())
 			.redirectErrorStream(true)
 			.redirectOutput(log.toFile())
@@ -180,16 +167,6 @@ class ReleaseTestsIT {
 		return Stream.concat(Build.classPathOfReleasedTests(module), Stream.of(junit, launcher))
 			.map(Path::toString)
 			.collect(Collectors.joining(File.pathSeparator));
-	}
-
-	private static List<String> leftOut(ReleasedTestClass test) {
-		return test.methods()
-			.filter((method) -> exceptions.stream().anyMatch((line) -> names(line, test, method)))
-			.toList();
-	}
-
-	private static boolean names(String exception, ReleasedTestClass test, String method) {
-		return exception.startsWith(test.type().getSimpleName() + "#" + method + " ");
 	}
 
 	private static List<String> starting(String prefix, Collection<String> results) {

@@ -1,15 +1,8 @@
 package io.clusterboot.system;
 
 import java.io.IOException;
-import java.lang.reflect.Executable;
-import java.lang.reflect.Member;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,19 +10,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
+import io.clusterboot.system.UpgradeSteps.Kind;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.filter.JavadocLikePackageFilter;
 import japicmp.model.AccessModifier;
+import japicmp.model.JApiBehavior;
 import japicmp.model.JApiClass;
+import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiCompatibilityChange;
+import japicmp.model.JApiField;
+import japicmp.model.JApiMethod;
 import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -73,22 +70,64 @@ class ReleasedApiIT {
 		List<JApiClass> broken = releasedTypes.stream()
 			.filter((type) -> !type.isBinaryCompatible() || !(type.isSourceCompatible() || onlyGainsDefaults(type)))
 			.collect(Collectors.toList());
-		assertThat(broken).withFailMessage(
-				() -> "A change with ! breaks compiled programs, and one with * their sources:\n" + describe(broken))
-			.isEmpty();
+		List<String> changes = broken.stream().flatMap(ReleasedApiIT::changes).toList();
+		System.out
+			.println("A change with ! breaks compiled programs, and one with * their sources:\n" + describe(broken));
+		UpgradeSteps.read().assertListsExactly(Kind.API, changes);
+	}
+
+	/** Returns the members that break a type, or the type if it is the cause itself. */
+	private static Stream<String> changes(JApiClass type) {
+		String name = type.getFullyQualifiedName();
+		List<String> members = Stream
+			.of(type.getConstructors()
+				.stream()
+				.filter(ReleasedApiIT::breaks)
+				.map((member) -> "new" + parameters(member)),
+					type.getMethods()
+						.stream()
+						.filter((member) -> breaks(member) && !isNewDefault(member))
+						.map((member) -> member.getName() + parameters(member)),
+					type.getFields().stream().filter(ReleasedApiIT::breaks).map(JApiField::getName))
+			.flatMap((names) -> names)
+			.toList();
+		boolean itself = members.isEmpty() || breaks(type.getSuperclass())
+				|| type.getInterfaces()
+					.stream()
+					.flatMap((parent) -> parent.getCompatibilityChanges().stream())
+					.anyMatch(ReleasedApiIT::breaks)
+				|| type.getCompatibilityChanges().stream().anyMatch(ReleasedApiIT::breaks);
+		return itself ? Stream.of(name) : members.stream().map((member) -> name + "#" + member);
+	}
+
+	private static boolean breaks(JApiCompatibility element) {
+		return !element.isBinaryCompatible() || !element.isSourceCompatible();
+	}
+
+	private static boolean breaks(JApiCompatibilityChange change) {
+		return !change.isBinaryCompatible() || !change.isSourceCompatible();
+	}
+
+	private static String parameters(JApiBehavior member) {
+		return member.getParameters()
+			.stream()
+			.map((parameter) -> parameter.getType().replaceFirst(".*[.$]", ""))
+			.collect(Collectors.joining(", ", "(", ")"));
+	}
+
+	private static boolean onlyGainsDefaults(JApiClass type) {
+		return type.getNewClass().orElseThrow().isAnnotation() && type.getCompatibilityChanges().isEmpty()
+				&& type.getFields().stream().allMatch((field) -> field.isSourceCompatible())
+				&& type.getMethods().stream().allMatch((method) -> method.isSourceCompatible() || isNewDefault(method));
 	}
 
 	/**
 	 * Japicmp takes a new element of an annotation for an abstract method, even if it has
 	 * a default.
 	 */
-	private static boolean onlyGainsDefaults(JApiClass type) {
-		return type.getNewClass().orElseThrow().isAnnotation() && type.getCompatibilityChanges().isEmpty()
-				&& type.getFields().stream().allMatch((field) -> field.isSourceCompatible())
-				&& type.getMethods()
-					.stream()
-					.allMatch((method) -> method.isSourceCompatible() || (method.getOldMethod().isEmpty()
-							&& method.getNewMethod().orElseThrow().getAttribute("AnnotationDefault") != null));
+	private static boolean isNewDefault(JApiMethod method) {
+		return method.getOldMethod().isEmpty()
+				&& method.getNewMethod().orElseThrow().getAttribute("AnnotationDefault") != null;
 	}
 
 	private static String describe(List<JApiClass> types) {
@@ -98,64 +137,30 @@ class ReleasedApiIT {
 		return new StdoutOutputGenerator(options, types).generate();
 	}
 
-	@ParameterizedTest
-	@MethodSource("releasedArtifacts")
-	void artifactBringsTheTypesThatItBrought(String artifact) throws IOException {
-		assertThat(Build.PRESENT.artifacts()).as("artifacts of cluster-bom").contains(artifact);
-		Set<String> lost = typesOf(Build.RELEASED, artifact);
-		assertThat(lost).as("released types of %s", artifact).isNotEmpty();
-		lost.removeAll(typesOf(Build.PRESENT, artifact));
-		assertThat(lost).as("types that %s no longer brings", artifact).isEmpty();
-	}
-
-	/**
-	 * The listing has each artifact of the first release, with the public types in its
-	 * jar and their members.
-	 */
 	@Test
-	void namesOfTheFirstReleaseRemain() throws Exception {
-		List<URL> jars = new ArrayList<>();
-		for (String jar : classPath(Build.PRESENT)) {
-			jars.add(Path.of(jar).toUri().toURL());
-		}
-		Set<String> names = new HashSet<>();
-		try (URLClassLoader loader = new URLClassLoader(jars.toArray(URL[]::new),
-				ClassLoader.getPlatformClassLoader())) {
-			for (String artifact : Build.PRESENT.artifacts()) {
-				names.add(artifact);
-				for (String name : typesOf(Build.PRESENT, artifact)) {
-					names.add(artifact + " " + name);
-					Class<?> type = Class.forName(name, false, loader);
-					Stream
-						.<Member[]>of(type.getFields(), type.getMethods(), type.getDeclaredConstructors(),
-								type.getDeclaredMethods())
-						.flatMap(Arrays::stream)
-						.filter((member) -> (member.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0)
-						.forEach((member) -> names.add(name + " " + signature(member)));
-				}
+	void artifactsBringTheTypesThatTheyBrought() throws IOException {
+		List<String> changes = new ArrayList<>();
+		for (String artifact : Build.RELEASED.artifacts()) {
+			if (Build.PRESENT.artifacts().contains(artifact)) {
+				Set<String> lost = typesOf(Build.RELEASED, artifact);
+				assertThat(lost).as("released types of %s", artifact).isNotEmpty();
+				lost.removeAll(typesOf(Build.PRESENT, artifact));
+				lost.forEach((type) -> changes.add(artifact + " " + type));
+			}
+			else {
+				changes.add(artifact);
 			}
 		}
-		FirstRelease.assertNoneIsLost("api", names);
+		UpgradeSteps.read().assertListsExactly(Kind.ARTIFACT, changes);
 	}
 
-	private static String signature(Member member) {
-		if (member instanceof Executable executable) {
-			return Stream.of(executable.getParameterTypes())
-				.map(Class::getSimpleName)
-				.collect(Collectors.joining(", ", ((member instanceof Method) ? member.getName() : "new") + "(", ")"));
-		}
-		return member.getName();
-	}
-
-	static List<String> releasedArtifacts() {
-		return Build.RELEASED.artifacts();
-	}
-
+	/** Returns the released types that an artifact brings, except for removed ones. */
 	private static Set<String> typesOf(Build build, String artifact) throws IOException {
 		Set<String> types = new HashSet<>();
 		for (Path jar : build.broughtBy(artifact)) {
 			try (ZipFile zip = new ZipFile(jar.toFile())) {
 				releasedTypes.stream()
+					.filter((type) -> type.getNewClass().isPresent())
 					.map(JApiClass::getFullyQualifiedName)
 					.filter((name) -> zip.getEntry(name.replace('.', '/') + ".class") != null)
 					.forEach(types::add);

@@ -4,11 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import io.clusterboot.system.UpgradeSteps.Kind;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 import org.springframework.util.FileSystemUtils;
@@ -16,56 +22,62 @@ import org.springframework.util.FileSystemUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares what the chart renders with what those of the releases render.
+ * Compares what the chart renders with what that of the release renders.
  */
 class ReleasedChartIT {
 
-	@ParameterizedTest
-	@ValueSource(strings = { "topology=deployment", "topology=statefulset,replicas=5", "topology=lighthouses",
-			"tls=false,contactPoints=api,preStopSeconds=5,monitoringNamespace=prometheus,env[0].name=A" })
-	void valuesOfAllReleasesGiveTheSameResources(String values, @TempDir Path copies) throws IOException {
-		for (String release : List.of("0.1.0-M1", "0.1.0-M2", "0.1.0-M3", "0.1.0-M4")) {
-			assertSameResources(release, values, copies.resolve(release));
-		}
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "topology=lighthouses,secret.name=keys,secret.key=next,secret.acceptedKeys={secret}",
+	private static final List<String> VALUES = List.of("topology=deployment", "topology=statefulset,replicas=5",
+			"topology=lighthouses", "replicas=1",
+			"tls=false,contactPoints=api,preStopSeconds=5,monitoringNamespace=prometheus,env[0].name=A",
+			"topology=lighthouses,secret.name=keys,secret.key=next,secret.acceptedKeys={secret}",
 			"grpcPort=9090,networkPolicy.istioAmbient=true,networkPolicy.extraIngress[0].ports[0].port=8443",
-			"networkPolicy.enabled=false,rollingUpdate.maxSurge=2,rollingUpdate.maxUnavailable=0" })
-	void valuesOfLaterReleasesGiveTheSameResources(String values, @TempDir Path copies) throws IOException {
-		for (String release : List.of("0.1.0-M2", "0.1.0-M3", "0.1.0-M4")) {
-			assertSameResources(release, values, copies.resolve(release));
-		}
-	}
+			"networkPolicy.enabled=false,rollingUpdate.maxSurge=2,rollingUpdate.maxUnavailable=0",
+			"prometheusOperator.enabled=true,prometheusOperator.labels.release=stack",
+			"topology=lighthouses,timeoutFactor=2,formerTimeoutFactor=4");
 
-	@ParameterizedTest
-	@ValueSource(strings = { "replicas=1", "prometheusOperator.enabled=true,prometheusOperator.labels.release=stack" })
-	void valuesSinceM4GiveTheSameResources(String values, @TempDir Path copy) throws IOException {
-		assertSameResources("0.1.0-M4", values, copy);
-	}
-
-	private static void assertSameResources(String release, String values, Path copy) throws IOException {
-		Path defaults = Build.RELEASED.file("charts/" + release + "/values.yaml");
-		List<JsonNode> released = new Chart(defaults.getParent()).render("--set=" + values);
-		released.forEach(ReleasedChartIT::markClusterPortAsOpaque);
-		// This default is longer than in the releases.
-		assertThat(Chart.PRESENT.render("--set=terminationGracePeriodSeconds=60," + values)).as(release)
-			.isNotEmpty()
-			.isEqualTo(released);
-
+	@Test
+	void valuesOfTheReleaseGiveTheSameResources(@TempDir Path copy) throws IOException {
+		Chart released = new Chart(Build.RELEASED.file("deploy/kubernetes/chart"));
 		// "helm upgrade --reuse-values" keeps the defaults of the installed chart.
 		FileSystemUtils.copyRecursively(Chart.PRESENT.directory(), copy);
-		Files.copy(defaults, copy.resolve("values.yaml"), StandardCopyOption.REPLACE_EXISTING);
-		assertThat(new Chart(copy).render("--set=" + values)).as("with the defaults of %s", release)
-			.isEqualTo(released);
+		Files.copy(released.directory().resolve("values.yaml"), copy.resolve("values.yaml"),
+				StandardCopyOption.REPLACE_EXISTING);
+		List<String> changes = new ArrayList<>();
+		for (String values : VALUES) {
+			Map<String, JsonNode> before = fields(released, values);
+			changes.addAll(changes(before, fields(Chart.PRESENT, values), values));
+			changes.addAll(changes(before, fields(new Chart(copy), values), values + " and the released defaults"));
+		}
+		UpgradeSteps.read().assertListsExactly(Kind.CHART, changes);
 	}
 
-	/** Adds the annotation that the releases lack. */
-	private static void markClusterPortAsOpaque(JsonNode resource) {
-		JsonNode annotated = resource.path("spec").has("clusterIP") ? resource : resource.at("/spec/template");
-		if (annotated.isObject()) {
-			annotated.withObject("/metadata/annotations").put("config.linkerd.io/opaque-ports", "7946");
+	private static List<String> changes(Map<String, JsonNode> before, Map<String, JsonNode> after, String values) {
+		return Stream.concat(before.keySet().stream(), after.keySet().stream())
+			.filter((path) -> !Objects.equals(before.get(path), after.get(path)))
+			.map((path) -> "%s from %s to %s with %s".formatted(path, before.get(path), after.get(path), values))
+			.toList();
+	}
+
+	/** Returns each value by its path, which begins with its resource. */
+	private static Map<String, JsonNode> fields(Chart chart, String values) {
+		Map<String, JsonNode> fields = new HashMap<>();
+		chart.render("--set=" + values)
+			.forEach((resource) -> collect(
+					resource.required("kind").asString() + "/" + resource.requiredAt("/metadata/name").asString(),
+					resource, fields));
+		assertThat(fields).as("fields with %s", values).isNotEmpty();
+		return fields;
+	}
+
+	private static void collect(String path, JsonNode json, Map<String, JsonNode> fields) {
+		if (json.isEmpty()) {
+			fields.put(path, json);
+		}
+		else if (json.isArray()) {
+			IntStream.range(0, json.size()).forEach((i) -> collect(path + "/" + i, json.get(i), fields));
+		}
+		else {
+			json.forEachEntry((name, value) -> collect(path + "/" + name, value, fields));
 		}
 	}
 

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.clusterboot.system.UpgradeSteps.Kind;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,25 +64,26 @@ class ReleasedClusterctlIT {
 	}
 
 	@Test
-	void presentClusterctlKeepsItsFields() {
-		assertThat(releasedFields).isNotEmpty().isSubsetOf(fieldsOfPresentClusterctl);
-		FirstRelease.assertNoneIsLost("clusterctl-fields", fieldsOfPresentClusterctl);
+	void eachClusterctlKeepsItsFieldsWithTheNodesOfTheOtherBuild() {
+		assertThat(releasedFields).isNotEmpty();
+		UpgradeSteps.read()
+			.assertListsExactly(Kind.FIELD,
+					Stream
+						.concat(lostFields(fieldsOfPresentClusterctl, "of this clusterctl"),
+								lostFields(fieldsWithPresentNodes, "with nodes of this build"))
+						.toList());
 	}
 
-	@Test
-	void releasedClusterctlKeepsItsFieldsWithPresentNodes() {
-		assertThat(releasedFields).isNotEmpty().isSubsetOf(fieldsWithPresentNodes);
-		FirstRelease.assertNoneIsLost("clusterctl-fields", fieldsWithPresentNodes);
+	private static Stream<String> lostFields(Set<String> fields, String where) {
+		return releasedFields.stream().filter((field) -> !fields.contains(field)).map((field) -> field + " " + where);
 	}
 
 	@Test
 	void commandsKeepTheirOptions() {
 		Set<String> lost = options(RELEASED);
 		assertThat(lost).contains("status -n", "wait --members", "jobs --problems");
-		Set<String> present = options(PRESENT);
-		lost.removeAll(present);
-		assertThat(lost).as("released commands and options that are removed").isEmpty();
-		FirstRelease.assertNoneIsLost("clusterctl-options", present);
+		lost.removeAll(options(PRESENT));
+		UpgradeSteps.read().assertListsExactly(Kind.OPTION, lost);
 	}
 
 	private static Set<String> options(Clusterctl clusterctl) {
@@ -108,10 +110,8 @@ class ReleasedClusterctlIT {
 		List<ClusterProcess> nodes = List.of(shop.node("ctl-" + build + "-0", build).with("--shop.hold=1h"),
 				shop.node("ctl-" + build + "-1", build));
 		nodes.forEach((node) -> node.withSeeds(nodes.subList(0, 1)));
-		if (Build.releaseIsAtLeastM3()) {
-			// the command status would report the long hold as a problem
-			nodes.get(0).with("--clusterboot.watchdog.warn-after=2h");
-		}
+		// the command status would report the long hold as a problem
+		nodes.get(0).with("--clusterboot.watchdog.warn-after=2h");
 		return new Fleet(nodes);
 	}
 
@@ -136,21 +136,19 @@ class ReleasedClusterctlIT {
 		String web = " --node " + fleet.node(0).url();
 		String port = " --node " + fleet.node(0).address();
 		String absent = "127.0.0.1:" + Ports.free();
-		List<Question> sinceM3 = Build.releaseIsAtLeastM3()
-				? List.of(new Question("cache prices" + port, 0), new Question("lock till" + web, 0),
-						new Question("entity Account 1" + port, 0), new Question("replica-report" + web, 1))
-				: List.of();
 		Stream<Question> questions = Stream.of(new Question("status" + web + "," + fleet.node(1).address(), 0),
 				new Question("members" + port, 0), new Question("singletons" + web, 0),
 				new Question("history --since 1h --type up" + port, 0),
 				new Question("why " + fleet.node(1).address() + port, 0), new Question("wait --members 2" + web, 0),
-				new Question("locks" + port, 0), new Question("entities" + port, 0), new Question("jobs" + web, 0),
-				new Question("jobs export" + port, 0), new Question("jobs --problems" + web, 1),
-				new Question("jobs unknown" + port, 1), new Question("why " + absent + web, 1),
-				new Question("wait --members 3 --timeout 0s" + web, 1), new Question("down " + absent + port, 1),
-				new Question("why invalid" + web, 2), new Question("members --node " + absent, 3));
-		return Stream.concat(questions, sinceM3.stream())
-			.flatMap((question) -> question.fields(clusterctl).stream())
+				new Question("services" + port, 0), new Question("locks" + port, 0), new Question("entities" + port, 0),
+				new Question("jobs" + web, 0), new Question("jobs export" + port, 0),
+				new Question("jobs --problems" + web, 1), new Question("jobs unknown" + port, 1),
+				new Question("why " + absent + web, 1), new Question("wait --members 3 --timeout 0s" + web, 1),
+				new Question("down " + absent + port, 1), new Question("why invalid" + web, 2),
+				new Question("members --node " + absent, 3), new Question("cache prices" + port, 0),
+				new Question("lock till" + web, 0), new Question("entity Account 1" + port, 0),
+				new Question("replica-report" + web, 1));
+		return questions.flatMap((question) -> question.fields(clusterctl).stream())
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
 
@@ -161,12 +159,10 @@ class ReleasedClusterctlIT {
 		clusterctl.succeed("pause export --node " + seed.address());
 		clusterctl.succeed("resume export --node " + seed.url());
 		clusterctl.succeed("run export --node " + seed.address());
-		if (Build.releaseIsAtLeastM3()) {
-			clusterctl.succeed("standby " + other.address() + " --node " + seed.address());
-			fleet.await(asked, TIMEOUT, other + " is on standby", (report) -> MixedCluster.isOnStandby(report, other));
-			clusterctl.succeed("activate " + other.address() + " --node " + seed.url());
-			fleet.await(asked, TIMEOUT, other + " is active", (report) -> !MixedCluster.isOnStandby(report, other));
-		}
+		clusterctl.succeed("standby " + other.address() + " --node " + seed.address());
+		fleet.await(asked, TIMEOUT, other + " is on standby", (report) -> MixedCluster.isOnStandby(report, other));
+		clusterctl.succeed("activate " + other.address() + " --node " + seed.url());
+		fleet.await(asked, TIMEOUT, other + " is active", (report) -> !MixedCluster.isOnStandby(report, other));
 		String incarnation = seed.report().orElseThrow().incarnation(other.address());
 		clusterctl.succeed("down " + other.address() + " --node " + seed.url());
 		fleet.await(asked, TIMEOUT, "the removed node has joined again",

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import io.clusterboot.system.UpgradeSteps.Kind;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,10 +58,8 @@ class ReleasedEndpointIT {
 			observation.readJobs();
 			observation.readEntitiesAndTopics();
 			observation.sendCommands();
-			if (Build.releaseIsAtLeastM3()) {
-				observation.lookUp();
-				observation.putAllOnStandby();
-			}
+			observation.lookUp();
+			observation.putAllOnStandby();
 			observation.loseMember();
 			observation.leave();
 			observations.put(build, observation);
@@ -69,25 +68,24 @@ class ReleasedEndpointIT {
 
 	@Test
 	void endpointKeepsItsOperationsAndFields() {
-		assertNoneIsLost("endpoint", (observation) -> observation.endpoint);
+		assertNoneIsLost(Kind.ENDPOINT, (observation) -> observation.endpoint);
 	}
 
 	@Test
 	void healthKeepsItsDetails() {
-		assertNoneIsLost("health", (observation) -> observation.health);
+		assertNoneIsLost(Kind.HEALTH, (observation) -> observation.health);
 	}
 
 	@Test
 	void metersKeepTheirNamesTypesUnitsAndTags() {
-		assertNoneIsLost("meters", (observation) -> observation.meters);
+		assertNoneIsLost(Kind.METER, (observation) -> observation.meters);
 	}
 
-	private static void assertNoneIsLost(String what, Function<Observation, Set<String>> facts) {
+	private static void assertNoneIsLost(Kind kind, Function<Observation, Set<String>> facts) {
 		Set<String> lost = new TreeSet<>(facts.apply(observations.get(Build.RELEASED)));
-		assertThat(lost).as("released facts of the %s", what).isNotEmpty();
+		assertThat(lost).as("released facts of the kind %s", kind).isNotEmpty();
 		lost.removeAll(facts.apply(observations.get(Build.PRESENT)));
-		assertThat(lost).as("released facts of the %s that are removed or changed", what).isEmpty();
-		FirstRelease.assertNoneIsLost(what, facts.apply(observations.get(Build.PRESENT)));
+		UpgradeSteps.read().assertListsExactly(kind, lost);
 	}
 
 	/** What the seed node of a cluster of two shows. */
@@ -119,12 +117,14 @@ class ReleasedEndpointIT {
 				await("/quotes/S" + i, JsonNode::isObject);
 			}
 			JsonNode cluster = await(CLUSTER,
-					(json) -> json.path("locks").has(0) && json.path("singletons").size() == 3
+					(json) -> json.path("locks").has(0) && json.path("singletons").size() == 4
 							&& json.path("suspected").isEmpty() && new ClusterReport(json).isComplete(2)
 							&& json.path("members").valueStream().allMatch((member) -> member.hasNonNull("load")));
 			this.endpoint.addAll(JsonFields.of("cluster", cluster));
 			read("member", CLUSTER + "/" + this.other.address());
 			read("why", CLUSTER + "/" + this.other.address() + "/why");
+			this.endpoint.addAll(JsonFields.of("services", await(CLUSTER + "/services",
+					(json) -> json.findValuesAsString("handlersKnown").equals(List.of("true", "true")))));
 			read("traffic", CLUSTER + "/traffic");
 			read("history", CLUSTER + "/history");
 			readHealth("UP");
@@ -158,9 +158,9 @@ class ReleasedEndpointIT {
 				Fleet.until(() -> Shop.send(this.seed, "POST", deposit, "").statusCode() == 200, TIMEOUT,
 						() -> deposit);
 			}
-			int types = Build.releaseIsAtLeastM4() ? 2 : 1;
+			// Each of the two members hosts both types.
 			this.endpoint.addAll(JsonFields.of("entities",
-					await(CLUSTER + "/entities", (json) -> json.findValues("shards").size() == 2 * types)));
+					await(CLUSTER + "/entities", (json) -> json.findValues("shards").size() == 4)));
 			JsonNode topics = await(CLUSTER + "/topics",
 					(json) -> json.findValues("received").stream().allMatch((received) -> received.asInt() > 0));
 			this.endpoint.addAll(JsonFields.of("topics", topics));

@@ -1,7 +1,6 @@
 package io.clusterboot.system;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,15 +8,16 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
+import io.clusterboot.manual.Release;
+import io.clusterboot.system.UpgradeSteps.Kind;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares the configuration metadata of all jars with that of the releases.
+ * Compares the configuration metadata of all jars with that of the release.
  */
 class ReleasedPropertiesIT {
 
@@ -25,53 +25,22 @@ class ReleasedPropertiesIT {
 	void propertiesKeepTheirNamesTypesAndDefaults() throws IOException {
 		List<Property> lost = properties(Build.RELEASED);
 		assertThat(lost).extracting(Property::name).contains("clusterboot.seed-nodes");
-		List<Property> present = properties(Build.PRESENT);
-		lost.removeAll(present);
-		// With its default of 0.1.0-M4, a rolled-back reactive transaction sent its
-		// events
-		lost.removeIf((property) -> property.name().equals("clusterboot.transactions.reactor-hook")
-				&& present.contains(new Property(property.name(), property.type(), MissingNode.getInstance())));
-		assertThat(lost).as("released properties that are removed or changed").isEmpty();
+		lost.removeAll(properties(Build.PRESENT));
+		UpgradeSteps.read().assertListsExactly(Kind.PROPERTY, lost.stream().map(Property::text).toList());
 	}
 
+	/** The release refuses a property that it does not know. */
 	@Test
-	void theUpgradePageNamesEachPropertyThatARollbackMustRemove() throws IOException {
-		String removals = removals("0.1.0-M4");
-		if (!Build.releaseIsAtLeastM4()) {
-			removals += removals("0.1.0-M3");
-		}
-		if (!Build.releaseIsAtLeastM3()) {
-			removals += removals("0.1.0-M2");
-		}
-		assertNamesAllOthers(removals, properties(Build.RELEASED).stream().map(Property::name).toList());
-	}
-
-	@Test
-	void theUpgradePageNamesEachPropertyThatARollbackToTheFirstReleaseMustRemove() throws IOException {
-		String removals = removals("0.1.0-M4") + removals("0.1.0-M3") + removals("0.1.0-M2") + removals("0.1.0-M1");
-		assertNamesAllOthers(removals,
-				FirstRelease.listing("properties").stream().map((line) -> line.split(" ", 2)[0]).toList());
-	}
-
-	@Test
-	void propertiesOfTheFirstReleaseKeepTheirNamesTypesAndDefaults() throws IOException {
-		FirstRelease.assertNoneIsLost("properties",
-				properties(Build.PRESENT).stream().map(Property::text).collect(Collectors.toSet()));
-	}
-
-	/** Returns the sentence with the properties that a release refuses. */
-	private static String removals(String release) throws IOException {
-		return Files.readAllLines(Path.of("../../docs/reference/upgrading.md"))
+	void changelogNamesEachPropertyThatARollbackMustRemove() throws IOException {
+		String sentence = "Before a rollback to " + Release.VERSION + ", remove";
+		String removals = Release.changesSince(Build.PRESENT.read("CHANGELOG.md"))
 			.stream()
-			.filter((line) -> line.strip().startsWith("Before a rollback to " + release + ","))
+			.filter((line) -> line.contains(sentence))
 			.collect(Collectors.joining());
-	}
-
-	private static void assertNamesAllOthers(String removals, List<String> released) throws IOException {
 		List<String> added = new ArrayList<>(properties(Build.PRESENT).stream().map(Property::name).toList());
-		added.removeAll(released);
-		assertThat(added).allSatisfy((name) -> assertThat(removals).containsAnyOf("`" + name + "`",
-				"`" + name.substring(0, name.lastIndexOf('.')) + ".*`"));
+		added.removeAll(properties(Build.RELEASED).stream().map(Property::name).toList());
+		assertThat(added).allSatisfy((name) -> assertThat(removals).as("'%s ...' in CHANGELOG.md", sentence)
+			.containsAnyOf("`" + name + "`", "`" + name.substring(0, name.lastIndexOf('.')) + ".*`"));
 	}
 
 	private static List<Property> properties(Build build) throws IOException {

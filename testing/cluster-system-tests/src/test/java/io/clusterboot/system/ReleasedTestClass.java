@@ -49,6 +49,11 @@ record ReleasedTestClass(JavaClass type) {
 		return this.type.getName();
 	}
 
+	/** Returns the name of a test as {@link UpgradeSteps} has it. */
+	String nameOf(String method) {
+		return this.type.getSimpleName() + "#" + method;
+	}
+
 	String module() {
 		return file(this.type).getName(0).toString();
 	}
@@ -80,6 +85,12 @@ record ReleasedTestClass(JavaClass type) {
 	boolean hasChanged() {
 		return sources().anyMatch((source) -> !Files.exists(Project.resolve(Project.ROOT, source))
 				|| !withoutTags(Build.RELEASED.read(source)).equals(withoutTags(Build.PRESENT.read(source))));
+	}
+
+	/** Returns whether this build has a test method, in the class or a superclass. */
+	boolean isInThisBuild(String method) {
+		return sources().filter((source) -> Files.exists(Project.resolve(Project.ROOT, source)))
+			.anyMatch((source) -> Build.PRESENT.read(source).contains(" " + method + "("));
 	}
 
 	private Stream<String> sources() {

@@ -31,7 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * rolls them back. They serve requests, run jobs and compete for a lock all the time. Two
  * of them are seed nodes, so the leader needs the witness while either one restarts.
  * {@link Customers} use their entities, cache and events, and an operator their jobs.
- * {@link MixedCluster} checks the membership and further features after each step.
+ * {@link MixedCluster} checks the membership and further features after each step. One
+ * member has all the {@link LargeMetadata metadata} that an application may have.
  * {@link UpdateWithoutSeedNodes} runs too, unless {@code released.topology} names only
  * one of {@code seeds} and {@code database}.
  */
@@ -115,6 +116,7 @@ class ReleasedUpdateIT {
 				for (ClusterProcess node : fleet.nodes()) {
 					replace(fleet, load, customers, node, build);
 					awaitMetadata(fleet);
+					LargeMetadata.LIMIT.awaitOf(fleet.node(0), this.shop.buildOf(fleet.node(0)), fleet.nodes());
 					sendNotices(fleet, build + "-" + fleet.nodes().indexOf(node));
 					checkHistory(fleet, node);
 					mixed.check();
@@ -126,9 +128,6 @@ class ReleasedUpdateIT {
 				resumeReminder(fleet.node(0));
 				awaitWork(build);
 				pauseReminder(fleet.node(0));
-				if (build == Build.PRESENT) {
-					checkSingletonNames(fleet.node(0));
-				}
 			}
 			ended = Instant.now();
 			customers.finish("update and rollback");
@@ -138,6 +137,7 @@ class ReleasedUpdateIT {
 		CRON_JOBS.forEach((kind, second) -> checkCronJob(kind, second, ended));
 		checkDelayedJob(this.shop.done(Kind.DELAYED), ended);
 		checkLock(this.shop.done(Kind.LOCK));
+		checkSingleton(this.shop.done(Kind.AUCTION));
 		// A second run means that one build has not understood the checkpoint of the
 		// other.
 		assertThat(this.shop.done(Kind.INVENTORY)).extracting(Work::build)
@@ -154,6 +154,7 @@ class ReleasedUpdateIT {
 			nodes.add(this.shop.node("update-" + i, Build.RELEASED, databaseUrl));
 		}
 		MixedCluster.assignRoles(nodes);
+		LargeMetadata.LIMIT.giveTo(nodes.get(0));
 		// While the first and the last node restart, both other nodes have the same
 		// build.
 		this.seeds = List.of(nodes.get(0), nodes.get(2));
@@ -270,14 +271,6 @@ class ReleasedUpdateIT {
 		}, TIMEOUT, () -> "%s accepts %s %s: %s".formatted(node, operation, job, last.get().body()));
 	}
 
-	/** A checkpoint of the first release belongs to the singleton of the same name. */
-	private static void checkSingletonNames(ClusterProcess node) {
-		Set<String> names = FirstRelease.listing("singletons");
-		Fleet.until(() -> node.report()
-			.filter((report) -> report.json().path("singletons").findValuesAsString("name").containsAll(names))
-			.isPresent(), TIMEOUT, () -> node + " lists the singletons " + names);
-	}
-
 	/** Waits until the nodes of a build have run each cron job and held the lock. */
 	private void awaitWork(Build build) {
 		Instant now = Instant.now();
@@ -313,6 +306,13 @@ class ReleasedUpdateIT {
 				.as("time before %s", runs.get(i))
 				.isBetween(shortest, longest));
 		assertThat(runs.get(runs.size() - 1).start()).as("last run with a fixed delay").isAfter(ended.minus(longest));
+	}
+
+	static void checkSingleton(List<Work> times) {
+		assertThat(times).extracting(Work::build).as("owners of the singleton").contains(Build.values());
+		IntStream.range(1, times.size())
+			.forEach((i) -> assertThat(times.get(i).start()).as("start of %s after %s", times.get(i), times.get(i - 1))
+				.isAfterOrEqualTo(times.get(i - 1).end()));
 	}
 
 	static void checkLock(List<Work> uses) {

@@ -73,9 +73,6 @@ final class Shop {
 		ClusterProcess node = new ClusterProcess("shop-" + name, launcher, List.of("-Xmx128m"));
 		this.launchers.put(node, launcher);
 		deploy(node, build);
-		if (Build.releaseIsAtLeastM3()) {
-			node.with("--clusterboot.bucket4j.enabled=true");
-		}
 		return node.with("--shop.directory=" + this.directory);
 	}
 
@@ -154,6 +151,9 @@ final class Shop {
 		/** The same, on nodes with {@code shop.audit}. */
 		AUDIT,
 
+		/** A time during which a node has run the singleton, once it has stopped it. */
+		AUCTION,
+
 		/** A time during which a node has held the lock that all nodes ask for. */
 		LOCK
 
@@ -164,7 +164,7 @@ final class Shop {
 	 *
 	 * @param start when it started
 	 * @param end when it ended
-	 * @param token the fencing token of the lock; 0 for a job
+	 * @param token the fencing token of the lock; 0 for other work
 	 * @param api the URL of the jar from which the node has loaded the API of Cluster
 	 * Boot
 	 */

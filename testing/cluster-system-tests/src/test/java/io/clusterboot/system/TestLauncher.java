@@ -9,12 +9,10 @@ import java.util.regex.Pattern;
 
 import org.junit.platform.commons.JUnitException;
 import org.junit.platform.commons.util.ExceptionUtils;
-import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.LauncherSession;
-import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -48,16 +46,12 @@ final class TestLauncher implements TestExecutionListener {
 		this.results = results;
 	}
 
-	/**
-	 * The arguments are the file for the results, and the classes, each followed by its
-	 * methods that do not run: {@code com.example.ShopTests#first#second}.
-	 */
+	/** The arguments are the file for the results, and the classes. */
 	public static void main(String[] args) throws IOException {
 		List<String> results = new ArrayList<>();
 		try (LauncherSession session = LauncherFactory.openSession()) {
-			for (String argument : List.of(args).subList(1, args.length)) {
-				List<String> names = List.of(argument.split("#"));
-				new TestLauncher(names.get(0), results).run(session, names.subList(1, names.size()));
+			for (String testClass : List.of(args).subList(1, args.length)) {
+				new TestLauncher(testClass, results).run(session);
 			}
 		}
 		catch (RuntimeException | Error ex) {
@@ -69,15 +63,12 @@ final class TestLauncher implements TestExecutionListener {
 		System.exit(0);
 	}
 
-	private void run(LauncherSession session, List<String> leftOut) {
-		PostDiscoveryFilter filter = (test) -> FilterResult
-			.includedIf(!(test.getSource().orElse(null) instanceof MethodSource method
-					&& leftOut.contains(method.getMethodName())));
+	private void run(LauncherSession session) {
 		try {
 			session.getLauncher()
 				.execute(LauncherDiscoveryRequestBuilder.request()
 					.selectors(DiscoverySelectors.selectClass(this.testClass))
-					.filters(filter, TagFilter.excludeTags("long"))
+					.filters(TagFilter.excludeTags("long"))
 					.build(), this);
 		}
 		catch (JUnitException ex) {

@@ -43,7 +43,7 @@ final class UpdateWithoutSeedNodes {
 				Fleet fleet = new Fleet(nodes(network, server.url()));
 				Customers customers = new Customers(this.shop);
 				Alarms ignored = new Alarms(fleet.nodes())) {
-			startInTurn(fleet);
+			fleet.startAndAgree();
 			fleet.nodes().forEach(customers::add);
 			customers.start();
 			awaitWork();
@@ -61,6 +61,7 @@ final class UpdateWithoutSeedNodes {
 		List<Work> holds = this.shop.done(Kind.LOCK);
 		assertThat(holds).extracting(Work::build).containsSubsequence(Build.RELEASED, Build.PRESENT, Build.RELEASED);
 		ReleasedUpdateIT.checkLock(holds);
+		ReleasedUpdateIT.checkSingleton(this.shop.done(Kind.AUCTION));
 		RunsByDueTime runs = new RunsByDueTime(PERIOD);
 		this.shop.done(Kind.REPORT).forEach((run) -> runs.add(run.start(), run.build().name()));
 		runs.assertNoneRepeated();
@@ -80,18 +81,8 @@ final class UpdateWithoutSeedNodes {
 		}
 		nodes.forEach((node) -> node.with("--clusterboot.contact-points.jdbc=true",
 				"--clusterboot.security.secret=" + SECRET));
+		LargeMetadata.LIMIT.giveTo(nodes.get(0));
 		return nodes;
-	}
-
-	/**
-	 * Up to 0.1.0-M3, nodes that start together on busy processors form a cluster each.
-	 * Their merge rightly causes gaps and an alarm, which say nothing about an update.
-	 */
-	private static void startInTurn(Fleet fleet) {
-		for (int i = 0; i < fleet.nodes().size(); i++) {
-			fleet.node(i).start();
-			fleet.awaitCluster(fleet.nodes().subList(0, i + 1), TIMEOUT);
-		}
 	}
 
 	private void replaceAll(Fleet fleet, Customers customers, Build build) throws IOException {
@@ -108,6 +99,7 @@ final class UpdateWithoutSeedNodes {
 			node.start();
 			customers.add(node);
 			fleet.await(fleet.nodes(), TIMEOUT, "one cluster of 3", (report) -> report.isComplete(3));
+			LargeMetadata.LIMIT.awaitOf(fleet.node(0), this.shop.buildOf(fleet.node(0)), fleet.nodes());
 			customers.awaitRounds();
 			awaitWork();
 		}

@@ -36,7 +36,7 @@ public final class Baseline {
 	}
 
 	private static Path find(Path checkout, String module) throws IOException {
-		// The auto-configuration is at the top, as all modules are up to 0.1.0-M4.
+		// The auto-configuration and the starter are at the top.
 		Path folder = Files.isDirectory(checkout.resolve("modules").resolve(module)) ? checkout.resolve("modules")
 				: checkout;
 		try (Stream<Path> files = Files.list(folder.resolve(module).resolve("target"))) {

@@ -6,7 +6,6 @@ import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
 
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -14,7 +13,6 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Gives each customer three tokens a day. Both methods return how many are left. */
 @RestController
-@ConditionalOnBooleanProperty("clusterboot.bucket4j.enabled")
 class QuotaController {
 
 	private static final BucketConfiguration QUOTA = BucketConfiguration.builder()

@@ -73,7 +73,7 @@ class Work {
 		append(kind, Instant.now(), 0);
 	}
 
-	private void append(String kind, Instant start, long token) throws IOException {
+	void append(String kind, Instant start, long token) throws IOException {
 		String line = "%s %s %s %d %s%n".formatted(kind, start, Instant.now(), token, API);
 		Files.writeString(this.journal, line, StandardOpenOption.APPEND);
 	}

@@ -1,7 +1,6 @@
 /**
- * An application that compiles against each release since 0.1.0-M2. The system tests
- * compile it against one release, and run it with the libraries of that release and of
- * the present build. They switch on what only a later release has.
+ * An application that was written for the release. The system tests compile it against
+ * the release, and run it with the libraries of the release and of the present build.
  */
 @NullMarked
 package com.example.shop;

@@ -1,4 +1,4 @@
-package com.example.shop.sincem4;
+package com.example.shop;
 
 import io.clusterboot.entities.EntityIds;
 import io.clusterboot.entities.EntityLifecycle;
