@@ -3,7 +3,6 @@ package io.clusterboot.internal.jobs;
 import java.time.Instant;
 import java.util.List;
 
-import io.clusterboot.internal.jobs.schedule.NextOwner;
 import io.clusterboot.internal.jobs.schedule.RunLedger;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.ownership.KeyClaim;
@@ -22,7 +21,7 @@ public record Retirement(Runnable onDone) implements KeyOwner {
 	public void onGranted(KeyClaim claim) throws InterruptedException {
 		Instant now = Instant.now();
 		RunLedger ledger = new RunLedger(claim.checkpoint(), List.of(), false, now);
-		String checkpoint = ledger.checkpoint(NextOwner.ANY_BUILD, now);
+		String checkpoint = ledger.checkpoint(now);
 		if (!ledger.isDamaged() && !checkpoint.equals(claim.checkpoint())) {
 			// the release of the key also carries the checkpoint
 			claim.saveCheckpoint(checkpoint);

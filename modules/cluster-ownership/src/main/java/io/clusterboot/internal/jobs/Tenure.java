@@ -5,9 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
-import io.clusterboot.internal.jobs.schedule.NextOwner;
 import io.clusterboot.internal.jobs.schedule.RunLedger;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.CheckpointKeeper;
@@ -34,8 +32,6 @@ public final class Tenure {
 
 	private final Clock clock;
 
-	private final Supplier<NextOwner> next;
-
 	private final JobReports reports;
 
 	/** Prevents an older checkpoint from replacing a newer one. */
@@ -47,8 +43,7 @@ public final class Tenure {
 	 * Begins a tenure.
 	 * @param reader continues from the checkpoint of the former owner
 	 */
-	public Tenure(KeyClaim claim, Function<String, RunLedger> reader, Clock clock, Supplier<NextOwner> next,
-			JobReports reports) {
+	public Tenure(KeyClaim claim, Function<String, RunLedger> reader, Clock clock, JobReports reports) {
 		String checkpoint = claim.checkpoint();
 		String copy = checkpoint.isEmpty() ? reports.copyOfCheckpoint(claim.key()).orElse("") : "";
 		this.claim = claim;
@@ -60,7 +55,6 @@ public final class Tenure {
 			this.ledger.makeUpAfter(clock.instant().minus(leaderAge));
 		}
 		this.clock = clock;
-		this.next = next;
 		this.reports = reports;
 		if (this.ledger.isDamaged()) {
 			Loggers.OWNERSHIP.warn(
@@ -97,7 +91,7 @@ public final class Tenure {
 		try {
 			this.saving.lockInterruptibly();
 			try {
-				return save(this.ledger.checkpoint(this.next.get(), this.clock.instant()));
+				return save(this.ledger.checkpoint(this.clock.instant()));
 			}
 			finally {
 				this.saving.unlock();
@@ -118,7 +112,7 @@ public final class Tenure {
 			save();
 		}
 		else if (this.claim instanceof CheckpointKeeper keeper && this.claim.token() == this.token) {
-			keeper.keepCheckpoint(this.ledger.checkpoint(this.next.get(), this.clock.instant()));
+			keeper.keepCheckpoint(this.ledger.checkpoint(this.clock.instant()));
 		}
 	}
 

@@ -117,7 +117,10 @@ public record CronPolicy(Cron expression, ZoneId zone, boolean frequent) impleme
 		return null;
 	}
 
-	/** Whether this build or a released one has a run at exactly this time. */
+	/**
+	 * Whether a {@link StoredV1Run} of this schedule can have exactly this time. Its
+	 * writer may have run a repeated local time twice.
+	 */
 	boolean isDueAt(Instant time) {
 		LocalDateTime local = LocalDateTime.ofInstant(time, this.zone);
 		return local.equals(this.expression.next(local.minusSeconds(1))) || time.equals(after(time.minusSeconds(1)));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LedgerEntry {
 
-	/** Stands for the digest of a value that the released form does not have. */
+	/** Stands for the digest of a value that a {@link StoredV1Run} does not have. */
 	static final String UNKNOWN = "";
 
 	/** Two of 5,000 names have the same digest with a chance of 1 in 20 million. */
@@ -40,9 +40,6 @@ final class LedgerEntry {
 
 	/** When this member cancelled the schedule; null if it did not. */
 	@Nullable Instant cancelledAt;
-
-	/** The name under which the released form passes on an entry without a schedule. */
-	@Nullable String releasedName;
 
 	LedgerEntry(String method, String bean, String definition, Duration interval, RunRecord record) {
 		this.method = method;

@@ -15,26 +15,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The checkpoint of a singleton with jobs, as described in
- * {@code docs/internals/wire.md}. It has the entries of the first release, and one more
- * that this release passes on unread.
+ * {@code docs/internals/wire.md}. This build writes version 2 of the format. A stored
+ * checkpoint may also have entries of version 1, or only these.
  *
- * @param released the entries in the released form
- * @param releasedChanged whether a member of the first release has written them last, or
- * they are all that there is
- * @param entries the entries in the present form
+ * @param storedRuns the entries of version 1; empty if they only repeat those of version
+ * 2
+ * @param entries the entries of version 2
  * @param paused the keys of the pauses
  * @param damaged whether a part could not be read
  */
-record LedgerText(List<ReleasedRun> released, boolean releasedChanged, List<LedgerEntry> entries, List<String> paused,
-		boolean damaged) {
+record LedgerText(List<StoredV1Run> storedRuns, List<LedgerEntry> entries, List<String> paused, boolean damaged) {
 
-	/** A member of the first release runs no job of a singleton with a longer text. */
-	static final int RELEASED_LIMIT = 4000;
-
-	/** Such a member adds an entry for each schedule that it finds none for. */
-	private static final int RELEASED_RESERVE = 500;
-
-	private static final String PRESENT = "/2=";
+	private static final String VERSION_2 = "/2=";
 
 	private static final int RADIX = Character.MAX_RADIX;
 
@@ -42,32 +34,34 @@ record LedgerText(List<ReleasedRun> released, boolean releasedChanged, List<Ledg
 	private static final List<Progress> PROGRESS = List.of(Progress.ENDED, Progress.UNFINISHED, Progress.UNKNOWN);
 
 	static LedgerText parse(String checkpoint) {
-		List<ReleasedRun> released = new ArrayList<>();
-		String present = null;
+		List<StoredV1Run> runs = new ArrayList<>();
+		List<String> texts = new ArrayList<>();
+		String value = null;
 		boolean damaged = false;
 		for (String part : checkpoint.split(";", -1)) {
-			ReleasedRun run = ReleasedRun.parse(part);
-			if (part.startsWith(PRESENT)) {
-				present = part.substring(PRESENT.length());
+			StoredV1Run run = StoredV1Run.parse(part);
+			if (part.startsWith(VERSION_2)) {
+				value = part.substring(VERSION_2.length());
 			}
 			else if (run != null) {
-				released.add(run);
+				runs.add(run);
+				texts.add(part);
 			}
 			else {
 				damaged |= !part.isEmpty();
 			}
 		}
 		try {
-			return (present != null) ? parse(released, present, damaged)
-					: new LedgerText(released, true, List.of(), List.of(), damaged);
+			return (value != null) ? parse(runs, digest(texts), value, damaged)
+					: new LedgerText(runs, List.of(), List.of(), damaged);
 		}
 		catch (IllegalArgumentException | IndexOutOfBoundsException ex) {
-			return new LedgerText(released, true, List.of(), List.of(), true);
+			return new LedgerText(runs, List.of(), List.of(), true);
 		}
 	}
 
-	private static LedgerText parse(List<ReleasedRun> released, String present, boolean damaged) {
-		List<String> sections = List.of(present.split("\\|", -1));
+	private static LedgerText parse(List<StoredV1Run> runs, String digest, String value, boolean damaged) {
+		List<String> sections = List.of(value.split("\\|", -1));
 		List<LedgerEntry> entries = new ArrayList<>();
 		for (String section : sections.subList(2, sections.size())) {
 			List<String> groups = List.of(section.split("/", -1));
@@ -85,32 +79,16 @@ record LedgerText(List<ReleasedRun> released, boolean releasedChanged, List<Ledg
 			}
 		}
 		List<String> paused = sections.get(1).isEmpty() ? List.of() : List.of(sections.get(1).split(",", -1));
-		boolean changed = !sections.get(0).equals(LedgerEntry.digest(format(released)));
-		return new LedgerText(released, changed, entries, paused, damaged);
+		return new LedgerText(sections.get(0).equals(digest) ? List.of() : runs, entries, paused, damaged);
 	}
 
-	/**
-	 * Returns a checkpoint. If the first release may be the next owner and can run the
-	 * schedules, the present form gives way as far as necessary.
-	 * @param released null if there are too many schedules for the released form
-	 */
-	static String format(@Nullable List<ReleasedRun> released, Collection<LedgerEntry> entries,
-			Collection<String> paused, NextOwner next) {
-		String pauses = "|" + String.join(",", paused);
-		String old = (released != null) ? format(released) : "";
-		if (released == null || old.length() > RELEASED_LIMIT) {
-			return PRESENT + LedgerEntry.digest("") + pauses + formatEntries(entries);
-		}
-		String head = old.isEmpty() ? PRESENT : old + ";" + PRESENT;
-		String both = head + LedgerEntry.digest(old) + pauses + formatEntries(entries);
-		if (next == NextOwner.PRESENT_BUILD || both.length() <= RELEASED_LIMIT - RELEASED_RESERVE) {
-			return both;
-		}
-		return (paused.isEmpty() || head.length() + pauses.length() > RELEASED_LIMIT) ? old : head + pauses;
+	/** Version 2 begins with this digest of the entries of version 1 that it covers. */
+	private static String digest(List<String> runs) {
+		return LedgerEntry.digest(runs.stream().sorted().collect(Collectors.joining(";")));
 	}
 
-	private static String format(List<ReleasedRun> released) {
-		return released.stream().map(ReleasedRun::format).sorted().collect(Collectors.joining(";"));
+	static String format(Collection<LedgerEntry> entries, Collection<String> paused) {
+		return VERSION_2 + digest(List.of()) + "|" + String.join(",", paused) + formatEntries(entries);
 	}
 
 	/** The beans of one method mostly have the same record, which then stands once. */

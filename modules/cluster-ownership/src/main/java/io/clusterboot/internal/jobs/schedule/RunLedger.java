@@ -27,9 +27,6 @@ public final class RunLedger {
 	/** How long an unused record is kept if its schedule has no known interval. */
 	static final Duration UNKNOWN_INTERVAL = Duration.ofDays(35);
 
-	/** The released form of more schedules is too long in any case. */
-	private static final int MAX_RELEASED_ENTRIES = LedgerText.RELEASED_LIMIT / 16;
-
 	/** Beyond this, unused records are dropped early, so that the checkpoint fits. */
 	private static final int MAX_ENTRIES = 6000;
 
@@ -64,7 +61,7 @@ public final class RunLedger {
 		this.schedules.addAll(schedules);
 		List<Candidate> open = candidates(schedules, now);
 		matchUnchanged(open, now);
-		readReleased(text, open, now);
+		readStoredRuns(text.storedRuns(), open, now);
 		matchChanged(open, now);
 		for (LedgerEntry entry : this.entries) {
 			if (entry.schedule == null && entry.goneAt == null) {
@@ -100,8 +97,6 @@ public final class RunLedger {
 	public synchronized void cancel(Schedule schedule, Instant now) {
 		LedgerEntry entry = this.bySchedule.remove(schedule);
 		if (entry != null) {
-			entry.releasedName = (schedule.policy() instanceof CronPolicy) ? null
-					: ReleasedRun.names(this.schedules).get(schedule);
 			this.schedules.remove(schedule);
 			entry.schedule = null;
 			entry.cancelledAt = now;
@@ -224,25 +219,24 @@ public final class RunLedger {
 		entry.schedule = candidate.schedule();
 		entry.goneAt = null;
 		entry.cancelledAt = null;
-		entry.releasedName = null;
 		this.bySchedule.put(candidate.schedule(), entry);
 	}
 
-	/** Takes over what a member of the first release has run, and what it needs later. */
-	private void readReleased(LedgerText text, List<Candidate> open, Instant now) {
-		Map<String, ReleasedRun> others = new LinkedHashMap<>();
-		text.released().forEach((run) -> others.put(run.name(), run));
-		Map<Schedule, String> names = ReleasedRun.names(this.schedules);
-		Map<Schedule, ReleasedRun> own = new HashMap<>();
+	/** Takes over the entries of version 1, where they are newer than the records. */
+	private void readStoredRuns(List<StoredV1Run> runs, List<Candidate> open, Instant now) {
+		Map<String, StoredV1Run> others = new LinkedHashMap<>();
+		runs.forEach((run) -> others.put(run.name(), run));
+		Map<Schedule, String> names = StoredV1Run.names(this.schedules);
+		Map<Schedule, StoredV1Run> own = new HashMap<>();
 		for (Schedule schedule : this.schedules) {
-			ReleasedRun run = others.remove(names.get(schedule));
-			if (run != null && text.releasedChanged()) {
+			StoredV1Run run = others.remove(names.get(schedule));
+			if (run != null) {
 				own.put(schedule, run);
 			}
 		}
 		for (Candidate candidate : List.copyOf(open)) {
 			if (own.containsKey(candidate.schedule())) {
-				// a record with another definition is older than the released entry
+				// a record with another definition is older than the stored run
 				this.entries.removeIf((entry) -> entry.schedule == null && candidate.hasMethod(entry)
 						&& candidate.bean().equals(entry.bean));
 				create(candidate, RunRecord.first(Instant.EPOCH));
@@ -251,17 +245,17 @@ public final class RunLedger {
 		}
 		own.forEach((schedule, run) -> readRun(entry(schedule), schedule, run, others.values(), now));
 		Set<LedgerEntry> taken = new LinkedHashSet<>();
-		// the first release never drops the entry of a former cron expression
+		// version 1 may still have the entry of a former cron expression
 		Set<String> methods = new HashSet<>();
 		own.keySet().forEach((schedule) -> methods.add(schedule.method()));
 		others.values()
 			.stream()
 			.filter((run) -> !(run.isCron() && methods.contains(run.method())))
-			.sorted(Comparator.comparing(ReleasedRun::time).reversed())
-			.forEach((run) -> keep(run, text.releasedChanged(), taken));
+			.sorted(Comparator.comparing(StoredV1Run::time).reversed())
+			.forEach((run) -> keep(run, taken));
 	}
 
-	private static void readRun(LedgerEntry entry, Schedule schedule, ReleasedRun run, Collection<ReleasedRun> others,
+	private static void readRun(LedgerEntry entry, Schedule schedule, StoredV1Run run, Collection<StoredV1Run> others,
 			Instant now) {
 		Instant last = entry.record.last();
 		if (last == null || run.time().toEpochMilli() >= last.toEpochMilli()) {
@@ -280,19 +274,14 @@ public final class RunLedger {
 	}
 
 	/**
-	 * Keeps a released entry that no schedule has. That of a cron expression is not
-	 * passed on: a member of the first release would make up for a run that was never
-	 * due.
+	 * Keeps a stored run that no schedule has, as its method may be renamed or return.
 	 */
-	private void keep(ReleasedRun run, boolean changed, Set<LedgerEntry> taken) {
+	private void keep(StoredV1Run run, Set<LedgerEntry> taken) {
 		String method = LedgerEntry.digest(run.method());
 		LedgerEntry entry = this.entries.stream()
 			.filter((it) -> it.schedule == null && it.method.equals(method) && !taken.contains(it))
 			.findFirst()
 			.orElse(null);
-		if (entry == null && !changed) {
-			return;
-		}
 		if (entry == null) {
 			entry = new LedgerEntry(method, LedgerEntry.UNKNOWN, LedgerEntry.UNKNOWN, UNKNOWN_INTERVAL,
 					RunRecord.first(Instant.EPOCH));
@@ -300,10 +289,9 @@ public final class RunLedger {
 		}
 		taken.add(entry);
 		Instant last = entry.record.last();
-		if (changed && (last == null || run.time().isAfter(last))) {
+		if (last == null || run.time().isAfter(last)) {
 			entry.record = entry.record.withLast(run.time(), run.progress());
 		}
-		entry.releasedName = run.isCron() ? null : run.name();
 	}
 
 	public synchronized RunRecord get(Schedule schedule) {
@@ -332,30 +320,13 @@ public final class RunLedger {
 	/**
 	 * Returns the checkpoint for the next owner; empty if there is nothing to remember.
 	 */
-	public synchronized String checkpoint(NextOwner next, Instant now) {
+	public synchronized String checkpoint(Instant now) {
 		age(now);
 		this.entries.removeIf((entry) -> entry.schedule == null && this.entries.size() > MAX_ENTRIES);
 		if (this.entries.isEmpty() && this.paused.isEmpty()) {
 			return "";
 		}
-		return LedgerText.format((this.schedules.size() <= MAX_RELEASED_ENTRIES) ? released() : null, this.entries,
-				this.paused, next);
-	}
-
-	private List<ReleasedRun> released() {
-		Map<Schedule, String> names = ReleasedRun.names(this.schedules);
-		Map<String, ReleasedRun> runs = new HashMap<>();
-		for (LedgerEntry entry : this.entries) {
-			Schedule schedule = entry.schedule;
-			String name = (schedule != null) ? names.get(schedule) : entry.releasedName;
-			ReleasedRun run = (name != null)
-					? ReleasedRun.of(name, entry.record, schedule != null && schedule.policy() instanceof CronPolicy)
-					: null;
-			if (run != null && (schedule != null || !runs.containsKey(run.name()))) {
-				runs.put(run.name(), run);
-			}
-		}
-		return List.copyOf(runs.values());
+		return LedgerText.format(this.entries, this.paused);
 	}
 
 	/**

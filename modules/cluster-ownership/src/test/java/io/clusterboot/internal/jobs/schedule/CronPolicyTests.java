@@ -146,22 +146,20 @@ class CronPolicyTests {
 
 	@ParameterizedTest
 	@CsvSource(textBlock = """
-			# it has left out the run in spring
+			# its writer has left out the run in spring
 			2026-03-28T01:30:00Z, 2026-03-29T05:00:00Z, 2026-03-29T01:00:00Z
-			# it has passed on the run of this build
+			# it has had that run when the clocks changed
 			2026-03-29T01:00:00Z, 2026-03-30T05:00:00Z, 2026-03-30T00:30:00Z
 			# it has had no run, one run or two runs in autumn
 			2026-10-24T00:30:00Z, 2026-10-25T01:10:00Z, 2026-10-25T00:30:00Z
 			2026-10-25T00:30:00Z, 2026-10-25T01:10:00Z, 2026-10-26T01:30:00Z
 			2026-10-25T01:30:00Z, 2026-10-26T05:00:00Z, 2026-10-26T01:30:00Z
 			""")
-	void continuesAfterAReleasedOwnerAndLeavesItTheRun(Instant last, Instant now, Instant due) {
+	void continuesAfterAStoredRunAroundAChangeOfTheClocks(Instant last, Instant now, Instant due) {
 		CronPolicy policy = cron("0 30 2 * * *", "Europe/Berlin");
 		Schedule schedule = new Schedule("send", "bean", policy, now);
 		RunLedger ledger = new RunLedger("send 0 30 2 * * *=" + last.toEpochMilli(), List.of(schedule), true, now);
 		assertThat(policy.due(ledger.get(schedule), now, now)).isEqualTo(due);
-		ledger.set(schedule, ran(due));
-		assertThat(ledger.checkpoint(NextOwner.ANY_BUILD, due)).contains("send 0 30 2 * * *=" + due.toEpochMilli());
 	}
 
 	@Test

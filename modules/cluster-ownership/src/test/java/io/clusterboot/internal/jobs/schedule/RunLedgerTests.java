@@ -4,15 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.clusterboot.internal.jobs.schedule.RunRecord.Progress;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,8 +31,6 @@ class RunLedgerTests {
 	private Instant now = Instant.parse("2026-12-20T00:00:00.123Z");
 
 	private boolean explicitName;
-
-	private NextOwner next = NextOwner.PRESENT_BUILD;
 
 	private RunLedger ledger;
 
@@ -158,7 +152,6 @@ class RunLedgerTests {
 		deploy();
 		pass(23);
 		deploy();
-		assertThat(released(checkpoint())).containsEntry("run", String.valueOf(last.toEpochMilli()));
 		String kept = checkpoint();
 		pass(2);
 		assertThat(checkpoint()).isEmpty();
@@ -231,7 +224,7 @@ class RunLedgerTests {
 	}
 
 	@Test
-	void readsTheReleasedForm() {
+	void readsVersion1() {
 		this.now = Instant.parse("2026-12-20T04:00:00Z");
 		takeOver(
 				"run 0 0 2 * * *=%d;run 0 0 2 * * *#2=%d*;run 0 0 3 * * *=%d;poll=%d;poll#2=%d".formatted(
@@ -248,7 +241,7 @@ class RunLedgerTests {
 	}
 
 	@Test
-	void aReleasedEntryOfAnEarlierExpressionOrAnotherZoneStartsNoRun() {
+	void aStoredRunOfAnEarlierExpressionOrAnotherZoneStartsNoRun() {
 		this.now = Instant.parse("2026-12-20T04:00:00Z");
 		takeOver("run 0 0 2 * * *=%d;run 0 0 3 * * *=%d".formatted(millis("2026-12-10T02:00:00Z"),
 				millis("2026-12-20T03:00:00Z")), job("run", AT_TWO));
@@ -265,39 +258,16 @@ class RunLedgerTests {
 	}
 
 	@Test
-	void aReleasedOwnerGetsItsFormAndPassesTheRestOn() {
-		deploy(job("nightly", AT_TWO), job("poll", DAILY), job("later", delay(1, 100)));
-		Instant appeared = this.now;
-		Instant poll = run(1);
-		Instant nightly = run(0);
-		this.ledger.changePauses(List.of(), List.of(new Pause("poll", null)));
-		Map<String, String> released = released(checkpoint());
-		assertThat(released).containsEntry("nightly 0 0 2 * * *", String.valueOf(nightly.toEpochMilli()))
-			.containsEntry("poll", String.valueOf(poll.toEpochMilli()))
-			.doesNotContainKey("later");
-		pass(24);
-		released.put("nightly 0 0 2 * * *", String.valueOf(this.now.toEpochMilli()));
-		takeOver(released.entrySet().stream().map(String::valueOf).sorted().collect(Collectors.joining(";")),
-				job("nightly", AT_TWO), job("poll", DAILY), job("later", delay(1, 100)));
-		assertThat(due(0)).isEqualTo("2026-12-22T02:00:00Z");
-		assertThat(due(2)).isEqualTo(appeared.plus(Duration.ofHours(100)));
-		assertThat(this.ledger.isPaused("poll", "bean")).isTrue();
+	void aStoredRunWithoutAScheduleIsPassedOn() {
+		Instant last = this.now;
+		takeOver("run=" + last.toEpochMilli());
+		pass(1);
+		deploy(job("run", DAILY));
+		assertThat(due(0)).isEqualTo(last.plus(Duration.ofHours(24)));
 	}
 
 	@Test
-	void aReleasedOwnerCanSaveTheCheckpointOfJobsThatHaveNotRunOrArePaused() {
-		this.next = NextOwner.ANY_BUILD;
-		deploy(IntStream.range(0, 180)
-			.mapToObj((i) -> new Schedule("run", "tenant" + i, delay(24, 1), this.now.plusMillis(i)))
-			.toArray(Schedule[]::new));
-		assertThat(checkpoint()).hasSizeLessThanOrEqualTo(4000);
-		IntStream.range(0, 180).forEach(this::run);
-		this.ledger.changePauses(List.of(), this.schedules.stream().map((job) -> new Pause(null, job.bean())).toList());
-		assertThat(checkpoint()).hasSizeBetween(3000, 4000);
-	}
-
-	@Test
-	void aNewJobTakesNoEntryThatTheFirstReleaseHasLeftBehind() {
+	void aNewJobTakesNoEntryThatVersion1HasLeftBehind() {
 		this.explicitName = true;
 		takeOver(
 				"run 0 0 2 * * *=%d;run 0 0 3 * * *=%d".formatted(millis("2026-12-19T02:00:00Z"),
@@ -319,27 +289,6 @@ class RunLedgerTests {
 		assertThat(this.ledger.isPaused("poll", "bean")).isFalse();
 	}
 
-	@Test
-	@Tag("slow")
-	@Tag("patient")
-	void aReleasedOwnerCanSaveTheCheckpointWheneverItsOwnFormFits() {
-		this.next = NextOwner.ANY_BUILD;
-		for (int tenants = 1; tenants <= 130; tenants += 3) {
-			takeOver("", tenants(tenants, AT_TWO).toArray(Schedule[]::new));
-			IntStream.range(0, tenants).forEach(this::run);
-			String own = IntStream.rangeClosed(1, tenants)
-				.mapToObj((number) -> "run 0 0 2 * * *" + ((number > 1) ? "#" + number : "") + "="
-						+ this.now.toEpochMilli())
-				.collect(Collectors.joining(";"));
-			if (own.length() <= 4000) {
-				assertThat(checkpoint()).hasSizeLessThanOrEqualTo(4000);
-				assertThat(released(checkpoint())).containsAllEntriesOf(released(own));
-			}
-			deploy(tenants(tenants, AT_TWO).toArray(Schedule[]::new));
-			assertThat(IntStream.range(0, tenants).mapToObj(this::due)).allMatch(this.now::isBefore);
-		}
-	}
-
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "row 17", "run=soon", "/2=", "/2=||a,b/c", "/2=||a,b,1,1,/1,9,c", "run=99999999999999999999" })
@@ -347,16 +296,6 @@ class RunLedgerTests {
 		takeOver(checkpoint, job("run", AT_TWO));
 		assertThat(this.ledger.isDamaged()).isTrue();
 		assertThat(due(0)).isEqualTo("2026-12-20T02:00:00Z");
-	}
-
-	/** Splits a checkpoint as the first release does. */
-	private static Map<String, String> released(String checkpoint) {
-		Map<String, String> entries = new LinkedHashMap<>();
-		for (String entry : checkpoint.split(";", -1)) {
-			int end = entry.lastIndexOf('=');
-			entries.put(entry.substring(0, end), entry.substring(end + 1));
-		}
-		return entries;
 	}
 
 	private void deploy(Schedule... schedules) {
@@ -369,7 +308,7 @@ class RunLedgerTests {
 	}
 
 	private String checkpoint() {
-		return this.ledger.checkpoint(this.next, this.now);
+		return this.ledger.checkpoint(this.now);
 	}
 
 	private Instant due(int index) {

@@ -21,7 +21,6 @@ import io.clusterboot.internal.jobs.JobNames;
 import io.clusterboot.internal.jobs.JobReports;
 import io.clusterboot.internal.jobs.Tenure;
 import io.clusterboot.internal.jobs.WaitingJobs;
-import io.clusterboot.internal.jobs.schedule.NextOwner;
 import io.clusterboot.internal.jobs.schedule.Pause;
 import io.clusterboot.internal.jobs.schedule.RunLedger;
 import io.clusterboot.internal.jobs.schedule.Schedule;
@@ -242,26 +241,7 @@ public final class SingletonJobs implements WaitingJobs {
 	private Tenure tenure(KeyClaim claim, List<Schedule> schedules, Clock clock, JobReports reports) {
 		return new Tenure(claim,
 				(checkpoint) -> new RunLedger(checkpoint, schedules, this.explicitName, clock.instant()), clock,
-				this::nextOwner, reports);
-	}
-
-	/** Without a successor, the next owner is a member that has yet to start. */
-	private NextOwner nextOwner() {
-		JobReports board = this.reports;
-		boolean known = board != null && board.isReadByAllMembers()
-				&& (this.claim != null || board.hasOtherMember(this.name));
-		return known ? NextOwner.PRESENT_BUILD : NextOwner.ANY_BUILD;
-	}
-
-	/** Saves the checkpoint if it has changed, as after a member has joined. */
-	public void save() {
-		Tenure present;
-		synchronized (this) {
-			present = this.tenure;
-		}
-		if (present != null) {
-			present.save();
-		}
+				reports);
 	}
 
 	private void report(List<Job> jobs, JobReports reports) {
@@ -297,6 +277,7 @@ public final class SingletonJobs implements WaitingJobs {
 	/** This member has become the owner. */
 	public void start(KeyClaim claim) {
 		JobReports board = this.reports;
+		Tenure present;
 		synchronized (this) {
 			this.claim = claim;
 			update();
@@ -304,9 +285,12 @@ public final class SingletonJobs implements WaitingJobs {
 				// the former owner had jobs, which are gone now
 				this.tenure = tenure(claim, List.of(), Clock.systemUTC(), board);
 			}
+			present = this.tenure;
 		}
-		// the next owner needs to know since when the schedules have been there
-		save();
+		if (present != null) {
+			// the next owner needs to know since when the schedules have been there
+			present.save();
+		}
 	}
 
 	/**

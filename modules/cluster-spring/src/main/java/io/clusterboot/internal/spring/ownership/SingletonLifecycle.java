@@ -58,7 +58,7 @@ public final class SingletonLifecycle implements SmartLifecycle, AutoCloseable {
 		end.beforeEnd(singletons::stopRuns);
 		this.roles = new RoleWatch(cluster, singletons::roles);
 		singletons.offers.connect(NodeServices.of(cluster).offers(), settings.roles());
-		jobs.onMembersChanged(this::onJobsChanged);
+		jobs.onMembersChanged(this::retire);
 	}
 
 	@Override
@@ -85,13 +85,6 @@ public final class SingletonLifecycle implements SmartLifecycle, AutoCloseable {
 	private void onMembersChanged() {
 		this.roles.check();
 		retire();
-	}
-
-	private void onJobsChanged() {
-		retire();
-		if (!this.jobs.isReadByAllMembers()) {
-			this.singletons.saveAll();
-		}
 	}
 
 	private void retire() {

@@ -262,17 +262,6 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 		}
 	}
 
-	/**
-	 * Saves the checkpoints in a form that a member of the first release can continue.
-	 */
-	synchronized void saveAll() {
-		Node present = this.node;
-		if (present != null) {
-			this.byName.values()
-				.forEach((singleton) -> present.claims().startMore(singleton.name(), singleton.jobs()::save));
-		}
-	}
-
 	private void update(Singleton singleton) {
 		if (this.node != null) {
 			singleton.jobs().activate(this.scheduler, this.node.spareThreads(), this.node.reports(), canRun(singleton));

@@ -23,8 +23,8 @@ import org.springframework.scheduling.support.CronExpression;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the rules of schedules give the results of Spring's own classes, which the
- * released nodes use. A failure names the seed, which {@code -Dschedules.seed} repeats.
+ * Tests that the rules of schedules give the results of Spring's own classes. A failure
+ * names the seed, which {@code -Dschedules.seed} repeats.
  */
 class SpringEquivalenceTests {
 

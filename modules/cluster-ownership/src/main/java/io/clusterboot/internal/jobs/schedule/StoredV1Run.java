@@ -13,15 +13,16 @@ import io.clusterboot.internal.jobs.schedule.RunRecord.Progress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of a checkpoint in the form of the first release:
- * {@code method[ cron expression][#number]=milliseconds[*]}.
+ * Reads an entry of a stored checkpoint in version 1 of the format:
+ * {@code method[ cron expression][#number]=milliseconds[*]}. Releases up to 0.1.0-M5 have
+ * written such entries, and this build writes none.
  *
  * @param name all before the equals sign
  * @param time the last run. For a cron expression that has not run yet, the time at which
  * it first had an owner
  * @param unfinished whether the run has not ended, and is to be repeated
  */
-record ReleasedRun(String name, Instant time, boolean unfinished) {
+record StoredV1Run(String name, Instant time, boolean unfinished) {
 
 	private static final Pattern FORM = Pattern.compile("(.+)=(\\d{1,18})(\\*?)", Pattern.DOTALL);
 
@@ -31,24 +32,16 @@ record ReleasedRun(String name, Instant time, boolean unfinished) {
 	private static final Pattern NUMBER = Pattern.compile("#\\d+$");
 
 	/** Returns null if the text has another form. */
-	static @Nullable ReleasedRun parse(String text) {
+	static @Nullable StoredV1Run parse(String text) {
 		Matcher form = FORM.matcher(text);
-		return form.matches() ? new ReleasedRun(form.group(1), Instant.ofEpochMilli(Long.parseLong(form.group(2))),
+		return form.matches() ? new StoredV1Run(form.group(1), Instant.ofEpochMilli(Long.parseLong(form.group(2))),
 				!form.group(3).isEmpty()) : null;
 	}
 
-	/** Returns null if a member of the first release would have no entry. */
-	static @Nullable ReleasedRun of(String name, RunRecord record, boolean cron) {
-		Instant time = cron ? record.latest() : record.last();
-		return (time != null)
-				? new ReleasedRun(name, time, record.progress() == Progress.UNFINISHED && time.equals(record.last()))
-				: null;
-	}
-
-	/** Returns the names that the first release gives to the schedules of a singleton. */
+	/** Returns the names under which the schedules of a singleton are stored. */
 	static Map<Schedule, String> names(List<Schedule> schedules) {
 		List<Schedule> ordered = new ArrayList<>(schedules);
-		ordered.sort(Comparator.comparingInt(ReleasedRun::orderOfScheduling));
+		ordered.sort(Comparator.comparingInt(StoredV1Run::orderOfScheduling));
 		Map<String, Integer> counts = new HashMap<>();
 		Map<Schedule, String> names = new HashMap<>();
 		for (Schedule schedule : ordered) {
@@ -79,10 +72,6 @@ record ReleasedRun(String name, Instant time, boolean unfinished) {
 
 	Progress progress() {
 		return this.unfinished ? Progress.UNFINISHED : Progress.UNKNOWN;
-	}
-
-	String format() {
-		return this.name + "=" + this.time.toEpochMilli() + (this.unfinished ? "*" : "");
 	}
 
 }
