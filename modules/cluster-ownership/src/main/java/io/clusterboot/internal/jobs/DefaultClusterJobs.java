@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.clusterboot.Capability;
 import io.clusterboot.Cluster;
-import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.NotPrimaryException;
 import io.clusterboot.internal.jobs.JobCommandException.Reason;
@@ -103,7 +101,7 @@ public final class DefaultClusterJobs implements ClusterJobs, AutoCloseable {
 	public CompletableFuture<Void> execute(JobCommand command, String name) {
 		try {
 			JobStatus job = find(name);
-			NodeId owner = owner(command, job);
+			NodeId owner = owner(job);
 			JobCommandRequest request = JobCommandRequest.newBuilder()
 				.setCommand(command.name())
 				.setSingleton(job.singleton())
@@ -137,33 +135,17 @@ public final class DefaultClusterJobs implements ClusterJobs, AutoCloseable {
 		return jobs.stream().filter((job) -> job.owner() != null).findFirst().orElse(jobs.get(0));
 	}
 
-	private NodeId owner(JobCommand command, JobStatus job) {
-		ClusterState state = this.cluster.state();
-		refusePauseDuringUpdate(command, state);
-		if (state.leader() == null) {
+	private NodeId owner(JobStatus job) {
+		if (this.cluster.state().leader() == null) {
 			throw new NotPrimaryException("There is no leader at the moment");
 		}
 		return this.board.read((board) -> Optional.ofNullable(board.owner(job.name())))
-			.orElseThrow(() -> new JobCommandException(Reason.REFUSED, withoutOwner(job, state)));
+			.orElseThrow(() -> new JobCommandException(Reason.REFUSED, withoutOwner(job)));
 	}
 
-	private static void refusePauseDuringUpdate(JobCommand command, ClusterState state) {
-		if (command == JobCommand.PAUSE) {
-			state.members()
-				.stream()
-				.filter((member) -> !member.supports(Capability.JOBS))
-				.findFirst()
-				.ifPresent((member) -> {
-					throw new JobCommandException(Reason.REFUSED, member.address()
-							+ " runs an earlier release of Cluster Boot, which would ignore the pause. Update all members first");
-				});
-		}
-	}
-
-	private static String withoutOwner(JobStatus job, ClusterState state) {
+	private static String withoutOwner(JobStatus job) {
 		if (job.state() == State.NO_OWNER) {
-			return "'" + job.name() + "' has no owner at the moment" + (state.allSupport(Capability.JOBS)
-					? ". Try again" : ", or its owner runs an earlier release of Cluster Boot");
+			return "'" + job.name() + "' has no owner at the moment. Try again";
 		}
 		return "No member can run '" + job.name() + "'"
 				+ (job.role().isEmpty() ? "" : ", which needs the role '" + job.role() + "'");
@@ -173,7 +155,6 @@ public final class DefaultClusterJobs implements ClusterJobs, AutoCloseable {
 		JobCommandRequest request = (JobCommandRequest) message.payload();
 		try {
 			JobCommand command = JobCommand.valueOf(request.getCommand());
-			refusePauseDuringUpdate(command, this.cluster.state());
 			this.handler.execute(command, request.getSingleton(), request.getName());
 			Loggers.OWNERSHIP.info("Job '{}' {} by a command at {}{}", request.getName(), switch (command) {
 				case RUN -> "was started";

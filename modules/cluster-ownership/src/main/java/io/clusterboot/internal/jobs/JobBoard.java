@@ -17,7 +17,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-import io.clusterboot.Capability;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
@@ -39,13 +38,13 @@ import org.jspecify.annotations.Nullable;
  * The copy that one member has of all jobs, and what it still has to tell the others. A
  * pure state machine.
  * <p>
- * The metadata of each member refers to its {@link JobList}, and it tells its jobs only
- * to members that do not read that. The owner of a job tells all others each change,
- * until they confirm it. The routine changes of a frequent job wait for {@link #hurry}. A
- * new member gets the history from the owner, and from the two oldest members in case the
- * job has none. These two also repeat the history of an owner that has failed, as it may
- * have reached only some of the members. They also give a new member the
- * {@link CheckpointCopies}.
+ * The metadata of each member refers to its {@link JobList}. A member tells the others
+ * its jobs only if that list has no room. The owner of a job tells all others each
+ * change, until they confirm it. The routine changes of a frequent job wait for
+ * {@link #hurry}. A new member gets the history from the owner, and from the two oldest
+ * members in case the job has none. These two also repeat the history of an owner that
+ * has failed, as it may have reached only some of the members. They also give a new
+ * member the {@link CheckpointCopies}.
  */
 final class JobBoard {
 
@@ -117,8 +116,8 @@ final class JobBoard {
 		readLists();
 		for (Member member : state.members()) {
 			NodeId id = member.id();
-			if (member.supports(Capability.JOBS) && !id.equals(state.self()) && !this.pending.containsKey(id)) {
-				this.pending.put(id, introduction(this.listing && member.supports(Capability.QUIET)));
+			if (!id.equals(state.self()) && !this.pending.containsKey(id)) {
+				this.pending.put(id, introduction());
 			}
 		}
 	}
@@ -193,7 +192,6 @@ final class JobBoard {
 	void stopListing() {
 		if (this.listing) {
 			this.listing = false;
-			this.pending.values().forEach((peer) -> peer.readsLists = false);
 			this.entries.values().forEach(this::sendUnlessListed);
 		}
 	}
@@ -235,15 +233,15 @@ final class JobBoard {
 		}
 	}
 
-	private Pending introduction(boolean readsLists) {
+	private Pending introduction() {
 		boolean keeper = isKeeper();
-		Pending peer = new Pending(readsLists);
+		Pending peer = new Pending();
 		for (JobEntry entry : this.entries.values()) {
-			boolean unlisted = !readsLists || entry.standing.getEpoch() > 0 || relations(entry).isEmpty();
+			boolean unlisted = !this.listing || entry.standing.getEpoch() > 0 || relations(entry).isEmpty();
 			if ((keeper && unlisted) || entry.own == JobRelation.JOB_RELATION_OWNS) {
 				peer.add(entry.name, EVERYTHING, true);
 			}
-			else if (!readsLists && entry.own != JobRelation.JOB_RELATION_NONE) {
+			else if (!this.listing && entry.own != JobRelation.JOB_RELATION_NONE) {
 				peer.add(entry.name, JobEntry.FOREIGN, true);
 			}
 		}
@@ -270,10 +268,9 @@ final class JobBoard {
 	}
 
 	private void sendUnlessListed(JobEntry entry) {
-		this.pending.values()
-			.stream()
-			.filter((peer) -> !peer.readsLists)
-			.forEach((peer) -> peer.add(entry.name, this.version, true));
+		if (!this.listing) {
+			send(entry, this.version, true);
+		}
 	}
 
 	/** Records how this member relates to a job that it does not own. */
@@ -416,7 +413,7 @@ final class JobBoard {
 		Map<String, Long> taken = new HashMap<>();
 		JobUpdates.Builder updates = JobUpdates.newBuilder();
 		int bytes = 0;
-		Pending peer = this.pending.getOrDefault(to, new Pending(false));
+		Pending peer = this.pending.getOrDefault(to, new Pending());
 		Iterator<Map.Entry<String, Long>> jobs = peer.jobs.entrySet().iterator();
 		while (jobs.hasNext() && bytes < MAX_BATCH_BYTES) {
 			Map.Entry<String, Long> job = jobs.next();
@@ -530,13 +527,6 @@ final class JobBoard {
 			.map(NodeId::address);
 	}
 
-	boolean hasOtherMember(String singleton) {
-		return this.entries.values()
-			.stream()
-			.anyMatch((entry) -> entry.description.getSingleton().equals(singleton)
-					&& entry.others.containsValue(JobRelation.JOB_RELATION_CAN_RUN));
-	}
-
 	private long epochOf(JobEntry entry, NodeId member) {
 		return member.equals(this.state.self()) ? entry.ownEpoch : entry.epochs.getOrDefault(member, 0L);
 	}
@@ -558,8 +548,7 @@ final class JobBoard {
 		NodeId owner = owner(name);
 		List<RunReport> runs = entry.reports((owner != null) ? owner.address() : null);
 		State state = state(entry, owner, runs);
-		boolean known = owner != null || (state != State.REMOVED && !mayRunUnreported(entry));
-		Instant nextRun = (known && entry.standing.getNextRun() != 0)
+		Instant nextRun = (state != State.REMOVED && entry.standing.getNextRun() != 0)
 				? Instant.ofEpochMilli(entry.standing.getNextRun()) : null;
 		boolean paused = entry.standing.getPaused();
 		return new JobStatus(name, entry.description.getSingleton(), entry.description.getRole(),
@@ -573,19 +562,10 @@ final class JobBoard {
 			return runs.stream().anyMatch((run) -> run.outcome() == Outcome.RUNNING) ? State.RUNNING : State.IDLE;
 		}
 		Map<NodeId, JobRelation> relations = relations(entry);
-		if (mayRunUnreported(entry)
-				|| relations.values().stream().anyMatch((relation) -> relation != JobRelation.JOB_RELATION_HAS)) {
+		if (relations.values().stream().anyMatch((relation) -> relation != JobRelation.JOB_RELATION_HAS)) {
 			return State.NO_OWNER;
 		}
 		return relations.isEmpty() ? State.REMOVED : State.NO_MEMBER;
-	}
-
-	/** Whether a member of the first release may have the job. */
-	private boolean mayRunUnreported(JobEntry entry) {
-		String role = entry.description.getRole();
-		return this.state.members()
-			.stream()
-			.anyMatch((member) -> !member.supports(Capability.JOBS) && (role.isEmpty() || member.hasRole(role)));
 	}
 
 	/**
@@ -626,13 +606,7 @@ final class JobBoard {
 		/** The names of singletons. */
 		private final Set<String> checkpoints = new HashSet<>();
 
-		private boolean readsLists;
-
 		private boolean urgent;
-
-		private Pending(boolean readsLists) {
-			this.readsLists = readsLists;
-		}
 
 		private void add(String job, long after, boolean urgent) {
 			this.jobs.merge(job, after, Math::min);

@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
-import io.clusterboot.Capability;
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.health.Watchdog;
@@ -70,8 +69,8 @@ public final class JobReports {
 	 * this member would, if it had the code of the replicas that started before it.
 	 * @param roles the roles of this member
 	 * @param disabled the singletons whose schedules are disabled on this member. They
-	 * count even if no member has reported them, as a member of the first release does
-	 * not
+	 * count even if no member has reported them, as the leader may keep a checkpoint that
+	 * is older than the boards of all members
 	 */
 	public Set<String> removedSingletons(Set<String> roles, Set<String> disabled) {
 		boolean listed = this.board.read(JobBoard::knowsAllLists);
@@ -89,12 +88,7 @@ public final class JobReports {
 				removed.remove(singleton);
 			}
 		});
-		return (listed && isReadByAllMembers()) ? removed : Set.of();
-	}
-
-	/** Whether no member is of the first release. */
-	public boolean isReadByAllMembers() {
-		return this.cluster.state().allSupport(Capability.JOBS);
+		return listed ? removed : Set.of();
 	}
 
 	/** Returns for how long this member has seen the present leader without a break. */
@@ -104,11 +98,6 @@ public final class JobReports {
 
 	public Notices notices() {
 		return NodeServices.of(this.cluster).notices();
-	}
-
-	/** Whether another member has reported that it can run the jobs of a singleton. */
-	public boolean hasOtherMember(String singleton) {
-		return this.board.read((board) -> board.hasOtherMember(singleton));
 	}
 
 	/** Completes when {@link #copyOfCheckpoint} knows what the reachable members know. */

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param state what the job does at the moment
  * @param paused whether an operator has paused it
  * @param overdue whether the next run is more than a minute late
- * @param owner the owner; null if there is none, or if it is of the first release, which
- * reports no jobs
+ * @param owner the owner; null if no member has reported that it is the owner
  * @param nextRun when the next run is due; null if there is none, or if this is unknown
  * @param runs up to 20 runs, the last one first
  */

@@ -18,7 +18,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import io.clusterboot.Capability;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.InvalidSettingException;
@@ -197,8 +196,7 @@ final class SharedJobBoard implements AutoCloseable {
 		ClusterState state = this.cluster.state();
 		return CompletableFuture.allOf(state.members()
 			.stream()
-			.filter((member) -> member.reachable() && member.supports(Capability.JOBS)
-					&& !member.id().equals(state.self()))
+			.filter((member) -> member.reachable() && !member.id().equals(state.self()))
 			.map((member) -> askForCheckpoint(member.id(), singleton))
 			.toArray(CompletableFuture[]::new));
 	}

@@ -7,10 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.IntStream;
 
-import io.clusterboot.Capability;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
@@ -45,9 +43,6 @@ class JobBoardTests {
 	private int joined;
 
 	private long token;
-
-	/** Those of the next member. */
-	private Set<Capability> capabilities = Set.of(Capability.JOBS, Capability.QUIET);
 
 	private int listsAskedFor;
 
@@ -97,7 +92,7 @@ class JobBoardTests {
 	}
 
 	@Test
-	void aJobIsOverdueAMinuteAfterItsTimeUnlessAReleasedMemberMayRunIt() {
+	void aJobIsOverdueAMinuteAfterItsTime() {
 		NodeId owner = join(JobRelation.JOB_RELATION_CAN_RUN);
 		own(owner);
 		run(owner);
@@ -106,10 +101,6 @@ class JobBoardTests {
 		this.now = this.now.plusSeconds(1);
 		this.boards.get(owner).disown(JOB, JobRelation.JOB_RELATION_CAN_RUN);
 		assertThat(status(owner).overdue()).isTrue();
-		this.members.add(Member.builder(new NodeId(new NodeAddress("127.0.0.1", 1), 1)).build());
-		publish();
-		assertThat(status(owner).overdue()).isFalse();
-		assertThat(this.boards.get(owner).receivers()).isEmpty();
 	}
 
 	@Test
@@ -157,10 +148,10 @@ class JobBoardTests {
 		NodeId first = join(JobRelation.JOB_RELATION_CAN_RUN);
 		NodeId second = join(JobRelation.JOB_RELATION_CAN_RUN);
 		exchangeLists();
-		assertThat(this.boards.get(first).hasOtherMember(JOB)).isTrue();
+		assertThat(this.boards.get(first).successor(JOB)).contains(second.address());
 		this.boards.get(second).disown(JOB, JobRelation.JOB_RELATION_HAS);
 		exchangeLists();
-		assertThat(this.boards.get(first).hasOtherMember(JOB)).isFalse();
+		assertThat(this.boards.get(first).successor(JOB)).isEmpty();
 		assertThat(this.boards.values()).allMatch((board) -> board.receivers().isEmpty());
 		assertThat(this.listsAskedFor).isZero();
 	}
@@ -175,16 +166,29 @@ class JobBoardTests {
 	}
 
 	@Test
-	void jobsAreSentToAReleasedMemberAndToAllIfTheMetadataHasNoRoom() {
+	void jobsAreSentToAllIfTheMetadataHasNoRoom() {
 		NodeId member = join(JobRelation.JOB_RELATION_CAN_RUN);
 		NodeId replica = join(JobRelation.JOB_RELATION_CAN_RUN);
-		this.capabilities = Set.of(Capability.JOBS);
-		NodeId released = join(JobRelation.JOB_RELATION_NONE);
-		assertThat(this.boards.get(member).receivers()).containsExactly(released);
 		this.boards.get(member).stopListing();
+		NodeId later = join(JobRelation.JOB_RELATION_NONE);
+		assertThat(this.boards.get(member).receivers()).containsExactlyInAnyOrder(replica, later);
 		deliver();
 		assertThat(this.members.get(0).metadata()).isEmpty();
-		assertThat(this.boards.get(replica).hasOtherMember(JOB)).isTrue();
+		assertThat(this.boards.get(replica).successor(JOB)).contains(member.address());
+	}
+
+	@Test
+	void aMemberWithoutAnyEntryInItsMetadataReportsAndReceivesRuns() {
+		NodeId other = join(JobRelation.JOB_RELATION_CAN_RUN);
+		NodeId full = join(JobRelation.JOB_RELATION_CAN_RUN);
+		this.boards.get(full).stopListing();
+		Instant first = run(own(full));
+		deliver();
+		assertThat(status(other).owner()).isEqualTo(full.address());
+		this.boards.get(full).disown(JOB, JobRelation.JOB_RELATION_CAN_RUN);
+		Instant second = run(own(other));
+		deliver();
+		assertThat(status(full).runs()).extracting(RunReport::due).containsExactly(second, first);
 	}
 
 	@Test
@@ -222,7 +226,7 @@ class JobBoardTests {
 		for (int seed = 0; seed < 100; seed++) {
 			Random random = new Random(seed);
 			List.copyOf(this.boards.keySet()).forEach(this::remove);
-			IntStream.range(0, 4).forEach((i) -> joinAnyBuild(random));
+			IntStream.range(0, 4).forEach((i) -> joinWithOrWithoutList(random));
 			List<Instant> runs = new ArrayList<>();
 			NodeId owner = own(any(random));
 			for (int step = 0; step < 60; step++) {
@@ -231,7 +235,7 @@ class JobBoardTests {
 					runs.add(0, run(owner));
 				}
 				else if (choice == 3) {
-					joinAnyBuild(random);
+					joinWithOrWithoutList(random);
 					NodeId leaving = any(random);
 					deliver();
 					remove(leaving);
@@ -273,9 +277,11 @@ class JobBoardTests {
 		assertThat(board.checkpoint(JOB)).as("dropped with its jobs").isEmpty();
 	}
 
-	private void joinAnyBuild(Random random) {
-		this.capabilities = random.nextBoolean() ? Set.of(Capability.JOBS) : Set.of(Capability.JOBS, Capability.QUIET);
-		join(JobRelation.JOB_RELATION_CAN_RUN);
+	private void joinWithOrWithoutList(Random random) {
+		NodeId member = join(JobRelation.JOB_RELATION_CAN_RUN);
+		if (random.nextBoolean()) {
+			this.boards.get(member).stopListing();
+		}
 	}
 
 	private NodeId any(Random random) {
@@ -284,7 +290,7 @@ class JobBoardTests {
 
 	private NodeId join(JobRelation relation) {
 		NodeId id = new NodeId(new NodeAddress("127.0.0.1", 7000 + ++this.joined), 1);
-		this.members.add(Member.builder(id).upNumber(this.joined).capabilities(this.capabilities).build());
+		this.members.add(Member.builder(id).upNumber(this.joined).build());
 		JobBoard board = new JobBoard(ClusterState.outside("shop", id, 0, List.of()));
 		this.boards.put(id, board);
 		if (relation != JobRelation.JOB_RELATION_NONE) {
