@@ -46,7 +46,7 @@ class AnnouncementWireTests {
 	}
 
 	@Test
-	void hostWithoutTimesDiffersFromAReleasedOne() throws IOException {
+	void hostWithoutTimesDiffersFromOneWithoutAList() throws IOException {
 		assertThat(receive(announce(NOTHING))).isEqualTo(announce(NOTHING));
 		assertThat(receive(announce(null))).isEqualTo(announce(null));
 	}

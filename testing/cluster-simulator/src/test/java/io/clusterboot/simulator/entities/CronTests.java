@@ -44,7 +44,7 @@ class CronTests {
 	}
 
 	@Test
-	void aLeaderOfAReleasedVersionCostsNoRunEither() {
+	void aLeaderThatKnowsNoFormerHolderCostsNoRunEither() {
 		forSeeds(2, 32, 5, null, 700, () -> {
 			this.entities.namesFormerHolders = false;
 			restartAll();
@@ -88,12 +88,12 @@ class CronTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void runsThatOutlastTheTimeForOffersCostNoneOfTheirNeighbours(boolean releasedLeader) {
+	void runsThatOutlastTheTimeForOffersCostNoneOfTheirNeighbours(boolean namesFormerHolders) {
 		forSeeds(2, 300, 300, 7, 12_000, () -> {
-			this.entities.namesFormerHolders = !releasedLeader;
+			this.entities.namesFormerHolders = namesFormerHolders;
 			awaitDueTime();
 			this.cluster.runFor(1000);
-			stop(releasedLeader ? this.cluster.node(3) : leader());
+			stop(namesFormerHolders ? leader() : this.cluster.node(3));
 			assertNoneLost();
 		});
 	}

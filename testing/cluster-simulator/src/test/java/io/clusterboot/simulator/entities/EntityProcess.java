@@ -443,9 +443,9 @@ final class EntityProcess implements Placement.Output, RangeGate.Output, RunSche
 				announcement.unconfirmed(), new ShardAnnouncement.Content(content.refusing(), content.held(),
 						content.offered(), content.accepted(), null));
 		this.simulation.sendUnreliably(this.node, to, (target) -> {
-			boolean released = this.node.equals(this.simulation.released)
-					|| target.node.equals(this.simulation.released);
-			target.placement.onAnnouncement(self, released ? plain : announcement, target.now());
+			boolean withoutList = this.node.equals(this.simulation.withoutList)
+					|| target.node.equals(this.simulation.withoutList);
+			target.placement.onAnnouncement(self, withoutList ? plain : announcement, target.now());
 			target.wake();
 		});
 	}

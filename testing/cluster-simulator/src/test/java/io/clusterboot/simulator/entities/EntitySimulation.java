@@ -91,11 +91,11 @@ final class EntitySimulation implements SimulationListener {
 	/** Whether the run of an id fails at a node. */
 	BiPredicate<SimulatedNode, String> fails = (node, id) -> false;
 
-	/** False stands for a leader of a released version. */
+	/** False stands for a leader that is new at each grant. */
 	boolean namesFormerHolders = true;
 
-	/** A node whose announcements are those of a released version. */
-	SimulatedNode released;
+	/** A node whose announcements are those of a host whose type has no list. */
+	SimulatedNode withoutList;
 
 	int maxPayloadBytes = 1 << 20;
 

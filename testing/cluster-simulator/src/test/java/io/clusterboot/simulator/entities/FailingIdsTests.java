@@ -69,10 +69,10 @@ class FailingIdsTests {
 	}
 
 	@Test
-	void noShardMovesToAndFroBesideAReleasedHost() {
+	void noShardMovesToAndFroBesideAHostWithoutAList() {
 		forSeeds(2, 16, () -> {
 			breakHost(this.cluster.node(1));
-			this.entities.released = this.cluster.node(3);
+			this.entities.withoutList = this.cluster.node(3);
 			restart(this.cluster.node(3));
 			List.of(0, 2).forEach((sound) -> this.cluster.node(sound).putMetadata(Map.of(Member.STANDBY_KEY, "true")));
 			this.cluster.runFor(MINUTE_MS);

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * holder uses the times only with proof that there was none:</b>
  * <ul>
  * <li>The leader names the token of the last holder in its grant.</li>
- * <li>A new or a released leader names none. Then the times must have gone to this host
- * alone, less than {@link CronTimes#CLOCK_DIFFERENCE} ago, as a holder without them
- * starts no run within that time.</li>
+ * <li>A new leader names none. Then the times must have gone to this host alone, less
+ * than {@link CronTimes#CLOCK_DIFFERENCE} ago, as a holder without them starts no run
+ * within that time.</li>
  * </ul>
  * Without proof, it leaves out the runs that are in doubt, and counts them as lost.
  */

@@ -30,7 +30,7 @@ public record CronTimes(long token, Instant until, Set<String> schedules, List<O
 
 	/**
 	 * The clock of the former holder may be ahead, so a time this near may have had its
-	 * run. Released hosts leave out the same time.
+	 * run. {@link CronHandOver} needs the same value on all hosts.
 	 */
 	static final Duration CLOCK_DIFFERENCE = Duration.ofSeconds(1);
 

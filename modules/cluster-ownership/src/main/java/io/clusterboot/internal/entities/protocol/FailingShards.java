@@ -96,7 +96,7 @@ final class FailingShards {
 	/** Returns for each shard the candidate that has lent it; null for none. */
 	@Nullable NodeId[] lenders(List<NodeId> candidates) {
 		@Nullable NodeId[] lenders = new NodeId[Shards.COUNT];
-		for (NodeId host : hasReleasedHost(candidates) ? List.<NodeId>of() : candidates) {
+		for (NodeId host : hasHostWithoutList(candidates) ? List.<NodeId>of() : candidates) {
 			ShardAnnouncement.Listed listed = this.peers.of(host).listed();
 			BitSet lent = host.equals(this.peers.hosts().self()) ? lent()
 					: (listed != null) ? listed.lent() : new BitSet();
@@ -150,15 +150,18 @@ final class FailingShards {
 	private void watchRefuges(List<NodeId> candidates, long now) {
 		Map<NodeId, Long> before = Map.copyOf(this.refuges);
 		this.refuges.clear();
-		for (NodeId host : hasReleasedHost(candidates) ? List.<NodeId>of() : candidates) {
+		for (NodeId host : hasHostWithoutList(candidates) ? List.<NodeId>of() : candidates) {
 			if (!host.equals(this.peers.hosts().self()) && isWorking(host)) {
 				this.refuges.put(host, before.getOrDefault(host, now));
 			}
 		}
 	}
 
-	/** It knows of no failures, and would move shards back. */
-	private boolean hasReleasedHost(List<NodeId> candidates) {
+	/**
+	 * A host whose version of the application lists no ids knows of no failures, and
+	 * would move shards back. One that has announced nothing yet may be such a host.
+	 */
+	private boolean hasHostWithoutList(List<NodeId> candidates) {
 		return candidates.stream()
 			.anyMatch((host) -> !host.equals(this.peers.hosts().self()) && this.peers.of(host).listed() == null);
 	}

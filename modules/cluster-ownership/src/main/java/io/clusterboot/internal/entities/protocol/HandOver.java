@@ -210,7 +210,7 @@ final class HandOver {
 				NodeId target = moveTarget(shard);
 				if (target != null && !this.candidacy.isDraining() && this.peers.of(target).listed() == null
 						&& shard.owesCronRun()) {
-					// a released host would lose that run
+					// the target's application may list no ids, and would lose that run
 					shard.until = now + MOVE_RETRY_MS;
 				}
 				else if (target != null) {

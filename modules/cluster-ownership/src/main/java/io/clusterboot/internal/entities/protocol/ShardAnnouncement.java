@@ -24,7 +24,7 @@ public record ShardAnnouncement(long version, long seen, boolean unconfirmed, Co
 	 * @param held the shards that it holds
 	 * @param offered the shards that it wants to hand over to the receiver
 	 * @param accepted the shards that it gets as soon as their holder releases them
-	 * @param listed null without listed ids, and from a released host
+	 * @param listed null if the type has no list of ids at the sender
 	 */
 	public record Content(boolean refusing, BitSet held, BitSet offered, BitSet accepted, @Nullable Listed listed) {
 
