@@ -85,54 +85,6 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 
 	private static final int MAX_LOCKS = 100;
 
-	/**
-	 * Creates a description of a cluster without conflicts of names.
-	 */
-	public ClusterDescriptor(String name, @Nullable String clusterId, long view, boolean agreed, List<String> blockedBy,
-			SelfDescriptor self, @Nullable String leader, @Nullable String oldest, Map<String, String> roleLeaders,
-			List<MemberDescriptor> members, List<UnreachableDescriptor> unreachable,
-			List<UnreachableDescriptor> suspected, List<ForeignClusterDescriptor> foreignClusters, boolean primary,
-			List<VoterDescriptor> voters, @Nullable String witness, SettingsDescriptor settings,
-			@Nullable List<OwnerDescriptor> singletons, @Nullable List<OwnerDescriptor> locks,
-			@Nullable DecisionDescriptor lastDecision, List<VoterDescriptor> expiredVoters, boolean keysWait,
-			@Nullable String keysWaitReason, List<UncallableDescriptor> uncallable, List<ProblemDescriptor> problems,
-			@Nullable String keysDelay) {
-		this(name, clusterId, view, agreed, blockedBy, self, leader, oldest, roleLeaders, members, unreachable,
-				suspected, foreignClusters, primary, voters, witness, settings, singletons, locks, lastDecision,
-				expiredVoters, keysWait, keysWaitReason, uncallable, problems, keysDelay, null);
-	}
-
-	/**
-	 * Creates a description of a cluster without problems.
-	 */
-	public ClusterDescriptor(String name, @Nullable String clusterId, long view, boolean agreed, List<String> blockedBy,
-			SelfDescriptor self, @Nullable String leader, @Nullable String oldest, Map<String, String> roleLeaders,
-			List<MemberDescriptor> members, List<UnreachableDescriptor> unreachable,
-			List<UnreachableDescriptor> suspected, List<ForeignClusterDescriptor> foreignClusters, boolean primary,
-			List<VoterDescriptor> voters, @Nullable String witness, SettingsDescriptor settings,
-			@Nullable List<OwnerDescriptor> singletons, @Nullable List<OwnerDescriptor> locks,
-			@Nullable DecisionDescriptor lastDecision, List<VoterDescriptor> expiredVoters, boolean keysWait,
-			@Nullable String keysWaitReason, List<UncallableDescriptor> uncallable) {
-		this(name, clusterId, view, agreed, blockedBy, self, leader, oldest, roleLeaders, members, unreachable,
-				suspected, foreignClusters, primary, voters, witness, settings, singletons, locks, lastDecision,
-				expiredVoters, keysWait, keysWaitReason, uncallable, List.of(), null);
-	}
-
-	/**
-	 * Creates a description of a cluster without expired votes.
-	 */
-	public ClusterDescriptor(String name, @Nullable String clusterId, long view, boolean agreed, List<String> blockedBy,
-			SelfDescriptor self, @Nullable String leader, @Nullable String oldest, Map<String, String> roleLeaders,
-			List<MemberDescriptor> members, List<UnreachableDescriptor> unreachable,
-			List<UnreachableDescriptor> suspected, List<ForeignClusterDescriptor> foreignClusters, boolean primary,
-			List<VoterDescriptor> voters, @Nullable String witness, SettingsDescriptor settings,
-			@Nullable List<OwnerDescriptor> singletons, @Nullable List<OwnerDescriptor> locks,
-			@Nullable DecisionDescriptor lastDecision) {
-		this(name, clusterId, view, agreed, blockedBy, self, leader, oldest, roleLeaders, members, unreachable,
-				suspected, foreignClusters, primary, voters, witness, settings, singletons, locks, lastDecision,
-				List.of(), false, null, List.of());
-	}
-
 	static ClusterDescriptor of(ClusterState state, @Nullable List<OwnedKey> owners, List<UncallableMember> uncallable,
 			List<ProblemDescriptor> problems, @Nullable KeyDelay delay, List<String> nameConflicts,
 			BinaryOperator<String> sanitizer) {
