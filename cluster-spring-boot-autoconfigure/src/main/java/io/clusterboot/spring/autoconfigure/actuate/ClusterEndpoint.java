@@ -12,7 +12,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import io.clusterboot.Capability;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.InvalidAddressException;
@@ -361,7 +360,7 @@ public class ClusterEndpoint {
 			.toList();
 	}
 
-	/** A member of the first release runs jobs, but does not report them. */
+	/** A member that has just taken over has not reported that yet. */
 	private static boolean mayHaveSilentOwner(JobStatus job) {
 		return job.state() == JobStatus.State.NO_OWNER;
 	}
@@ -399,10 +398,9 @@ public class ClusterEndpoint {
 
 	private void setStandby(NodeAddress address, boolean standby) {
 		Member member = this.cluster.state().member(address).orElseThrow(() -> new NoSuchMemberException(address));
-		if (this.messenger == null || !(member.supports(Capability.STANDBY) || member.isStandby())) {
+		if (this.messenger == null) {
 			throw new InvalidEndpointRequestException("Cannot change the standby of " + address,
-					(this.messenger == null) ? "This node has no messaging"
-							: "Its version is always active. Use 'drain' to take its work away");
+					"This node has no messaging");
 		}
 		await(this.messenger.ask(member.id(), DefaultOwnership.STANDBY_HANDLER, String.valueOf(standby), Map.of(),
 				String.class, DRAIN_REQUEST_TIMEOUT));

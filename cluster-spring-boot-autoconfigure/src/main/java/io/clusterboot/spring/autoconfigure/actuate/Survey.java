@@ -78,7 +78,7 @@ record Survey(ClusterState state, @Nullable Messenger messenger, UnaryOperator<S
 	private static String reason(Throwable failure) {
 		Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
 		return (cause instanceof UndeliveredException lost && lost.reason() == UndeliveredException.Reason.NO_HANDLER)
-				? "it runs an earlier version, or is starting or stopping" : String.valueOf(cause.getMessage());
+				? "it is starting or stopping, or does not use this feature" : String.valueOf(cause.getMessage());
 	}
 
 	private static List<EntityHostDescriptor> unanswered(Member host, String reason) {

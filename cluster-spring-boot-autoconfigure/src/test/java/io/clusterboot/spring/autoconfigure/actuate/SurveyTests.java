@@ -99,13 +99,13 @@ class SurveyTests {
 						answering(host(7947, "Room"),
 								CompletableFuture.failedFuture(new UndeliveredException(Reason.NO_HANDLER, "none")))),
 				this.messenger, UnaryOperator.identity());
-		Lookup.Row old = new Lookup.Row("127.0.0.1:7947", "unknown",
-				"No answer: it runs an earlier version, or is starting or stopping");
+		Lookup.Row unknown = new Lookup.Row("127.0.0.1:7947", "unknown",
+				"No answer: it is starting or stopping, or does not use this feature");
 		assertThat(Lookup.ofCache("prices", survey))
 			.isEqualTo(new Lookup(false, "The cache 'prices' may not be coherent",
-					List.of(new Lookup.Row("127.0.0.1:7946", "coherent", "fine"), old)));
+					List.of(new Lookup.Row("127.0.0.1:7946", "coherent", "fine"), unknown)));
 		assertThat(Lookup.ofEntity("Room", "1", survey))
-			.isEqualTo(new Lookup(false, "Room '1' is on none of the members that answer", List.of(old)));
+			.isEqualTo(new Lookup(false, "Room '1' is on none of the members that answer", List.of(unknown)));
 	}
 
 	@Test
