@@ -140,7 +140,7 @@ public final class Clusterctl {
 	/** Does not affect the exit code, by which scripts judge the members. */
 	private static List<String> jobProblems(Node node) {
 		try {
-			long count = jobsIfKnown(node).stream().filter(JobReport::hasProblem).count();
+			long count = jobsOf(node).stream().filter(JobReport::hasProblem).count();
 			return (count == 0) ? List.of() : List
 				.of(((count == 1) ? "A job needs" : count + " jobs need") + " attention: clusterctl jobs --problems");
 		}
@@ -159,7 +159,7 @@ public final class Clusterctl {
 
 	@Command(description = "Lists the members and versions of each application, and the members of each handler.")
 	void services() {
-		JsonObject answer = askAny((node) -> readFromNewer(node, "services"));
+		JsonObject answer = read("services");
 		print(answer, paragraphs(ServiceReport.applications(answer), ServiceReport.handlers(answer)));
 	}
 
@@ -189,7 +189,7 @@ public final class Clusterctl {
 	@Command(
 			description = "Lists the shards, entities and failing ids of each type and member. Exits with 1 if a member does not answer.")
 	int entities() {
-		List<JsonObject> hosts = askAny((node) -> Report.list(readFromNewer(node, "entities"), "hosts"));
+		List<JsonObject> hosts = askAny(Clusterctl::hostsOf);
 		List<String> unanswered = hosts.stream()
 			.filter((host) -> host.has("noAnswer"))
 			.map((host) -> Report.text(host, "member") + " does not answer: " + Report.text(host, "noAnswer"))
@@ -223,21 +223,16 @@ public final class Clusterctl {
 	@Command(name = "replica-report",
 			description = "Lists what is local to each replica. Exits with 1 if an item is not accepted.")
 	int replicaReport() {
-		JsonObject report = askAny((node) -> readFromNewer(node, "replica-report"));
+		JsonObject report = askAny(Clusterctl::replicaReportOf);
 		List<JsonObject> open = Report.list(report, "open");
 		List<String> lines = new ArrayList<>();
 		open.forEach((group) -> describe(group, "", lines));
-		// Nodes of earlier releases have no hints
-		if (report.has("hints")) {
-			Report.list(report, "hints").forEach((group) -> describe(group, " (hint)", lines));
-		}
+		Report.list(report, "hints").forEach((group) -> describe(group, " (hint)", lines));
 		lines.add(open.isEmpty() ? "No item is open"
 				: "If an item is intended, add its id to clusterboot.replica-report.accepted");
 		lines.add("Accepted: " + Report.text(report, "accepted"));
 		lines.add("Accepted, but not found: " + Report.text(report, "unmatched"));
-		if (report.has("unseen")) {
-			lines.add(Report.text(report, "unseen"));
-		}
+		lines.add(Report.text(report, "unseen"));
 		print(report, lines);
 		return open.isEmpty() ? 0 : CommandException.FAILED;
 	}
@@ -265,7 +260,7 @@ public final class Clusterctl {
 	}
 
 	private int lookUp(String path) {
-		JsonObject found = askAny((node) -> readFromNewer(node, path));
+		JsonObject found = read(path);
 		List<JsonObject> rows = Report.list(found, "members");
 		print(found, paragraphs(List.of(Report.text(found, "answer")),
 				rows.isEmpty() ? List.of() : Report.table(rows, "member", "state", "detail")));
@@ -336,22 +331,21 @@ public final class Clusterctl {
 	}
 
 	private static List<JsonObject> jobsOf(Node node) {
-		return Report.list(readFromNewer(node, "jobs"), "jobs");
+		return Report.list(node.call("jobs", null), "jobs");
 	}
 
-	/** Reads a path that earlier versions lack. */
-	private static JsonObject readFromNewer(Node node, String path) {
-		return node.find(path).orElseThrow(() -> {
+	private static List<JsonObject> hostsOf(Node node) {
+		return Report.list(node.call("entities", null), "hosts");
+	}
+
+	/** An application can exclude the auto-configuration of the report. */
+	private static JsonObject replicaReportOf(Node node) {
+		return node.find("replica-report").orElseThrow(() -> {
 			// fails with its own reason if the endpoint is missing altogether
 			node.call("", null);
 			return new CommandException(CommandException.NO_ANSWER,
-					node.name() + " is too old for this command. Ask a newer node");
+					node.name() + " has no replica report. Ask another node");
 		});
-	}
-
-	/** Returns no jobs for a node of the first release. */
-	private static List<JsonObject> jobsIfKnown(Node node) {
-		return node.find("jobs").map((answer) -> Report.list(answer, "jobs")).orElse(List.of());
 	}
 
 	@Command(description = "Explains why a node is or is not a member.")
@@ -417,8 +411,8 @@ public final class Clusterctl {
 			if (knows && members.stream().noneMatch(address::matches)) {
 				return null;
 			}
-			String work = RemainingWork.describe(address, cluster, () -> askAny(Clusterctl::jobsIfKnown),
-					() -> askAny((node) -> node.find("entities")));
+			String work = RemainingWork.describe(address, cluster, () -> askAny(Clusterctl::jobsOf),
+					() -> askAny(Clusterctl::hostsOf));
 			if (!work.equals(shown.getAndSet(work))) {
 				write(this.err, List.of(address.text + " waits for " + work));
 			}

@@ -13,7 +13,7 @@ import com.google.gson.JsonObject;
 /** Reads and formats the answers of the endpoint about jobs. */
 final class JobReport {
 
-	private static final String UNREPORTED = "unreported: the owner reports no runs. It is of the first release, or has just taken over";
+	private static final String UNREPORTED = "unreported: the owner has just taken over, and has not reported its runs yet";
 
 	private JobReport() {
 	}

@@ -2,7 +2,6 @@ package io.clusterboot.ctl;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -14,19 +13,16 @@ final class RemainingWork {
 
 	private static final int MAX_NAMES = 10;
 
-	private static final String UNKNOWN_SHARDS = "any shards of entities, which the node does not know";
-
 	private RemainingWork() {
 	}
 
 	/**
 	 * Returns the work of a member as text.
 	 * @param jobs reads all jobs, if the member has a singleton
-	 * @param entities reads all entities, if the member hosts some; empty for a node of
-	 * the first release
+	 * @param hosts reads the hosts of all entities, if the member is one
 	 */
 	static String describe(Address member, JsonObject cluster, Supplier<List<JsonObject>> jobs,
-			Supplier<Optional<JsonObject>> entities) {
+			Supplier<List<JsonObject>> hosts) {
 		if (!Report.knowsOwners(cluster, "singletons")) {
 			return "its work, which no leader knows at the moment";
 		}
@@ -38,9 +34,7 @@ final class RemainingWork {
 		}
 		add(work, "singletons", singletons);
 		if (Report.list(cluster, "members").stream().filter(member::matches).anyMatch(RemainingWork::hostsEntities)) {
-			entities.get()
-				.ifPresentOrElse((answer) -> addShards(work, member, Report.list(answer, "hosts")),
-						() -> work.add(UNKNOWN_SHARDS));
+			addShards(work, member, hosts.get());
 		}
 		add(work, "locks", ownedBy(member, locks));
 		if (locks.size() >= Report.MAX_LOCKS) {
@@ -60,7 +54,7 @@ final class RemainingWork {
 			.toList();
 		for (JsonObject type : types) {
 			if (type.has("noAnswer")) {
-				work.add(UNKNOWN_SHARDS);
+				work.add("any shards of entities, which the node does not know");
 				return;
 			}
 			int shards = type.get("shards").getAsInt();

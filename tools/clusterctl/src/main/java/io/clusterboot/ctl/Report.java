@@ -162,7 +162,6 @@ final class Report {
 		return problems;
 	}
 
-	/** A node of the first release lists no expired voters. */
 	private static Stream<JsonObject> absentVoters(JsonObject cluster, String field) {
 		return !cluster.has(field) ? Stream.empty()
 				: list(cluster, field).stream().filter((voter) -> !text(voter, "state").equals("votes-here"));

@@ -62,7 +62,8 @@ class ClusterctlTests {
 			exchange.close();
 		});
 		this.server.createContext("/actuator/cluster/jobs", (exchange) -> {
-			exchange.sendResponseHeaders(404, -1);
+			exchange.sendResponseHeaders(200, 0);
+			exchange.getResponseBody().write("{ \"jobs\": [] }".getBytes(StandardCharsets.UTF_8));
 			exchange.close();
 		});
 		this.server.start();

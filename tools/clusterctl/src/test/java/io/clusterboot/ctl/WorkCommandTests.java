@@ -98,11 +98,11 @@ class WorkCommandTests {
 	@Test
 	void showsTheReplicaReportAndFailsWhileAnItemIsOpen() {
 		assertThat(run("replica-report")).isEqualTo(3);
-		assertThat(this.err.toString()).contains("is too old for this command");
+		assertThat(this.err.toString()).contains("has no replica report");
 		this.answers.put("/replica-report",
 				"""
 						{ "open": [ { "ids": [ "cache:a", "cache:two\\nlines" ], "consequence": "Stale.", "remedy": "Set `x=y`" } ],
-						  "accepted": [ "http-sessions" ], "unmatched": [] }""");
+						  "accepted": [ "http-sessions" ], "unmatched": [], "hints": [], "unseen": "It cannot see fields." }""");
 		assertThat(run("replica-report")).isEqualTo(1);
 		assertThat(this.out.toString()).isEqualToNormalizingNewlines("""
 				cache:a
@@ -113,8 +113,9 @@ class WorkCommandTests {
 				If an item is intended, add its id to clusterboot.replica-report.accepted
 				Accepted: http-sessions
 				Accepted, but not found: -
+				It cannot see fields.
 				""");
-		this.answers.put("/replica-report", "{ \"open\": [], \"accepted\": [], \"unmatched\": [] }");
+		this.answers.put("/replica-report", "{ \"open\": [], \"accepted\": [], \"unmatched\": [], \"hints\": [] }");
 		assertThat(run("replica-report")).isZero();
 	}
 
@@ -145,7 +146,7 @@ class WorkCommandTests {
 				bill[eu]    running       -         a:1    -                     -        -
 				two\\nlines  unreported    -         b:1    -                     -        -
 
-				unreported: the owner reports no runs. It is of the first release, or has just taken over
+				unreported: the owner has just taken over, and has not reported its runs yet
 				""");
 	}
 
@@ -212,15 +213,12 @@ class WorkCommandTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "jobs", "jobs bill", "run bill", "pause bill", "resume bill", "entities" })
-	void tellsANodeThatIsTooOldFromAWrongUrl(String command) {
-		this.answers.remove("/jobs");
-		assertThat(run(command)).isEqualTo(3);
-		assertThat(this.err.toString()).contains("is too old");
-		this.err.getBuffer().setLength(0);
+	@ValueSource(
+			strings = { "jobs", "jobs bill", "run bill", "pause bill", "resume bill", "entities", "replica-report" })
+	void namesAWrongUrl(String command) {
 		this.answers.clear();
 		assertThat(run(command)).isEqualTo(3);
-		assertThat(this.err.toString()).contains("Check the URL").doesNotContain("is too old");
+		assertThat(this.err.toString()).contains("Check the URL");
 		assertThat(this.commands).isEmpty();
 	}
 
@@ -234,8 +232,8 @@ class WorkCommandTests {
 	}
 
 	@Test
-	void saysThatAnOldNodeListsOnlySomeLocks() {
-		this.answers.remove("/jobs");
+	void saysThatANodeListsOnlySomeLocks() {
+		this.answers.put("/jobs", "{ \"jobs\": [] }");
 		this.answers.put("",
 				CLUSTER.formatted(IntStream.range(0, 100).mapToObj(LOCK::formatted).collect(Collectors.joining(","))));
 		assertThat(run("locks")).isZero();
@@ -286,17 +284,14 @@ class WorkCommandTests {
 			"shards": 0, "instances": 1 | 'bill'; interrupted entities of 'Room'
 			"shards": 0, "instances": 0 | 'bill'
 			"noAnswer": "timed out"     | 'bill'; any shards of entities, which the node does not know
-			                            | 'bill'; any shards of entities, which the node does not know
 			""")
 	void drainNamesTheShardsOfAHost(String figures, String work) {
 		this.answers.put("", CLUSTER.formatted("")
 			.replace("\"reachable\"", "\"metadata\": { \"clusterboot.entities\": \"Room\" }, \"reachable\""));
-		if (figures != null) {
-			this.answers.put("/entities",
-					"""
-							{ "hosts": [ { "type": "Room", "member": "a:1", %s }, { "type": "Room", "member": "b:1", "shards": 9 } ] }"""
-						.formatted(figures));
-		}
+		this.answers.put("/entities",
+				"""
+						{ "hosts": [ { "type": "Room", "member": "a:1", %s }, { "type": "Room", "member": "b:1", "shards": 9 } ] }"""
+					.formatted(figures));
 		assertThat(run("drain a:1 --timeout 0s")).isEqualTo(1);
 		assertThat(this.err.toString().strip()).endsWith(work);
 	}
@@ -306,8 +301,6 @@ class WorkCommandTests {
 			"entity -- R -/\u00fc, /entities/~52/~2d~2f~c3~bc, true, 0" })
 	void looksUpAnyName(String command, String path, boolean ok, int exitCode) {
 		this.answers.put("", CLUSTER.formatted("{ \"name\": \"a\\n\" }"));
-		assertThat(run(command)).isEqualTo(3);
-		assertThat(this.err.toString()).contains("is too old");
 		this.answers.put(path,
 				"""
 						{ "ok": %s, "answer": "a\\nb", "members": [ { "member": "a:1", "state": "busy", "detail": "\\u001b[2J" } ] }"""
@@ -318,9 +311,7 @@ class WorkCommandTests {
 	}
 
 	@Test
-	void listsApplicationsAndHandlersUnlessTheNodeIsTooOld() {
-		assertThat(run("services")).isEqualTo(3);
-		assertThat(this.err.toString()).contains("is too old for this command");
+	void listsApplicationsAndHandlers() {
 		this.answers.put("/services",
 				"""
 						{ "applications": [ { "name": "a\\nb", "members": [
