@@ -1,12 +1,14 @@
 package io.clusterboot.internal.ownership;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
+
+import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
+import io.clusterboot.internal.ownership.v1.OwnershipPosition;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 
 /**
  * Sends all claims once, and then only their changes, in numbered batches that the
@@ -94,7 +96,7 @@ final class BatchReporter {
 	private void sendNext(long now) {
 		Batch batch = nextBatch(now);
 		this.unconfirmed.add(batch);
-		if (!batch.claims.isEmpty()) {
+		if (batch.content.getClaimsCount() > 0) {
 			this.awaited = batch.number;
 		}
 		send(batch, now);
@@ -109,7 +111,7 @@ final class BatchReporter {
 				break;
 			}
 			room -= claim.bytes;
-			claim.addTo(batch.claims, batch.released, now);
+			claim.addTo(batch.content, now);
 			next.remove();
 		}
 		batch.whole = isWhole();
@@ -122,12 +124,17 @@ final class BatchReporter {
 	}
 
 	private void send(Batch batch, long now) {
-		batch.report = this.sender.send(batch.claims, batch.released, position(batch.number, batch.whole), now);
+		batch.report = this.sender.send(batch.content.setPosition(position(batch.number, batch.whole)), now);
 	}
 
-	private Message.Position position(long batch, boolean whole) {
+	private OwnershipPosition position(long batch, boolean whole) {
 		boolean hasAllReleases = batch == this.sent && this.unsent.isEmpty();
-		return new Message.Position(batch, this.received, whole, hasAllReleases ? this.check : 1);
+		return OwnershipPosition.newBuilder()
+			.setSent(batch)
+			.setReceived(this.received)
+			.setWhole(whole)
+			.setCheck(hasAllReleases ? this.check : 1)
+			.build();
 	}
 
 	/** Sends a report that the coordinator answers. */
@@ -138,32 +145,31 @@ final class BatchReporter {
 		}
 		flush(now);
 		if (this.awaited == awaitedBefore) {
-			this.sender.send(List.of(), List.of(), position(this.sent, isWhole()), now);
+			this.sender.send(OwnershipReport.newBuilder().setPosition(position(this.sent, isWhole())), now);
 		}
 	}
 
 	/** Handles an answer under this registration. */
-	void onAnswer(Message.Answer answer, long now) {
-		Message.Position position = answer.position();
-		if (position == null) {
-			return;
-		}
-		if (answer.hasChanges() && position.sent() == this.received + 1) {
+	void onAnswer(OwnershipAnswer answer, long now) {
+		OwnershipPosition position = answer.getPosition();
+		boolean hasChanges = answer.getGrantsCount() + answer.getRecalledCount() + answer.getWaitingCount()
+				+ answer.getKeysCount() > 0;
+		if (hasChanges && position.getSent() == this.received + 1) {
 			this.received++;
 		}
 		onReceipt(position);
-		if (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().report <= answer.number()) {
+		if (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().report <= answer.getNumber()) {
 			this.unconfirmed.forEach((batch) -> send(batch, now));
 		}
-		if (position.check() > this.check) {
-			this.check = position.check();
+		if (position.getCheck() > this.check) {
+			this.check = position.getCheck();
 			renew(now);
 		}
 	}
 
 	/** Notes which reports have arrived, which even an outdated answer shows. */
-	void onReceipt(Message.Position position) {
-		this.confirmed = Math.max(this.confirmed, position.received());
+	void onReceipt(OwnershipPosition position) {
+		this.confirmed = Math.max(this.confirmed, position.getReceived());
 		while (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().number <= this.confirmed) {
 			this.unconfirmed.removeFirst();
 		}
@@ -182,8 +188,8 @@ final class BatchReporter {
 	/** Sends a report to the coordinator. */
 	interface Sender {
 
-		/** Returns the number of the report. */
-		long send(List<Message.Claim> claims, List<Message.Release> released, Message.Position position, long now);
+		/** Adds the header, and returns the number of the report. */
+		long send(OwnershipReport.Builder report, long now);
 
 	}
 
@@ -191,9 +197,7 @@ final class BatchReporter {
 
 		private final long number;
 
-		private final List<Message.Claim> claims = new ArrayList<>();
-
-		private final List<Message.Release> released = new ArrayList<>();
+		private final OwnershipReport.Builder content = OwnershipReport.newBuilder();
 
 		private boolean whole;
 

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.ownership;
 
+import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import io.clusterboot.messaging.MessagingSettings;
 
 /**
@@ -65,8 +66,8 @@ public record Capacity(int maxPayloadBytes) {
 		return ENTRY_BYTES + bytes(key) + ((checkpoint.token() != 0) ? CHECKPOINT_BYTES + bytes(checkpoint.text()) : 0);
 	}
 
-	static int entryBytes(Message.KeyState state) {
-		return entryBytes(state.key(), state.checkpoint()) + bytes(state.owner().host());
+	static int entryBytes(OwnershipKey state) {
+		return entryBytes(state.getKey(), Checkpoint.of(state.getCheckpoint())) + bytes(state.getHost());
 	}
 
 	private static int bytes(String text) {

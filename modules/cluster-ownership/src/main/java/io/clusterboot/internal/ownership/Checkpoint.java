@@ -1,5 +1,7 @@
 package io.clusterboot.internal.ownership;
 
+import io.clusterboot.internal.ownership.v1.OwnershipCheckpoint;
+
 /**
  * What the owner of a key has recorded for the next owner.
  *
@@ -11,6 +13,19 @@ public record Checkpoint(long token, long number, String text) {
 
 	/** No checkpoint. */
 	public static final Checkpoint NONE = new Checkpoint(0, 0, "");
+
+	static Checkpoint of(OwnershipCheckpoint wire) {
+		return (wire.getToken() == 0) ? NONE : new Checkpoint(wire.getToken(), wire.getNumber(), wire.getText());
+	}
+
+	OwnershipCheckpoint toWire() {
+		return (this.token == 0) ? OwnershipCheckpoint.getDefaultInstance()
+				: OwnershipCheckpoint.newBuilder()
+					.setToken(this.token)
+					.setNumber(this.number)
+					.setText(this.text)
+					.build();
+	}
 
 	/** Whether this checkpoint was recorded after another one of the same key. */
 	boolean isAfter(Checkpoint other) {

@@ -2,6 +2,8 @@ package io.clusterboot.internal.ownership;
 
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.WatchedWork;
+import io.clusterboot.internal.ownership.v1.OwnershipGrant;
+import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +23,13 @@ public interface ClaimListener {
 	}
 
 	/** This process now owns the key, and may start its work. */
-	void onGranted(Message.Grant grant);
+	void onGranted(OwnershipGrant grant);
 
 	/**
 	 * Another process owns the key of a new claim, so the claim has to wait.
 	 * @param owner null if the leader has not named it
 	 */
-	default void onWaiting(Message.@Nullable KeyState owner) {
+	default void onWaiting(@Nullable OwnershipKey owner) {
 	}
 
 	/** Free keys wait. The news is repeated while they do. */

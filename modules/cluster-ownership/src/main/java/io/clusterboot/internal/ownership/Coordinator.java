@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
+import com.google.protobuf.MessageLite;
 import io.clusterboot.ClusterState;
 import io.clusterboot.GroupSettings;
 import io.clusterboot.NodeAddress;
@@ -20,6 +21,13 @@ import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.M5Wire;
 import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.health.KeyDelay;
+import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
+import io.clusterboot.internal.ownership.v1.OwnershipClaim;
+import io.clusterboot.internal.ownership.v1.OwnershipHandover;
+import io.clusterboot.internal.ownership.v1.OwnershipKey;
+import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
+import io.clusterboot.internal.ownership.v1.OwnershipRelease;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.time.LeaseTimes;
 import io.clusterboot.internal.time.Pacing;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +48,7 @@ public final class Coordinator {
 	/** The age of the last report from which on a process gets no further key. */
 	static final long RECENT_MS = 2 * LeaseTimes.RENEWAL_MS;
 
-	private final BiConsumer<NodeId, Message> output;
+	private final BiConsumer<NodeId, MessageLite> output;
 
 	private final ProcessWatch watch;
 
@@ -115,7 +123,7 @@ public final class Coordinator {
 	 * @param tokensUsed is notified from time to time of the highest token, so that the
 	 * {@linkplain KeyTerm#tokenLimit limit} rises
 	 */
-	public Coordinator(BiConsumer<NodeId, Message> output, LongConsumer tokensUsed, Capacity capacity,
+	public Coordinator(BiConsumer<NodeId, MessageLite> output, LongConsumer tokensUsed, Capacity capacity,
 			int timeoutFactor) {
 		this.lease = new LeaseTimes(timeoutFactor);
 		this.watch = new ProcessWatch(this.lease);
@@ -166,15 +174,15 @@ public final class Coordinator {
 	}
 
 	private void endTerm(long now) {
-		List<Message.Owner> unknown = (this.succession != null) ? this.succession.unknownOwners(now) : null;
+		List<Handover.Owner> unknown = (this.succession != null) ? this.succession.unknownOwners(now) : null;
 		if (this.term != null && unknown != null) {
-			List<Message.Owner> owners = new ArrayList<>(unknown);
+			List<Handover.Owner> owners = new ArrayList<>(unknown);
 			this.sessions.forEach((process, session) -> {
 				if (session.mayWork() && now < expiry(session)) {
-					owners.add(new Message.Owner(process, session.member));
+					owners.add(new Handover.Owner(process, session.member));
 				}
 			});
-			this.handovers.onTermEnded(new Message.Handover(this.term.past().mandate().ballots(), owners), now);
+			this.handovers.onTermEnded(new Handover(this.term.past().mandate().ballots(), owners), now);
 		}
 		this.succession = null;
 		this.sessions.clear();
@@ -191,7 +199,8 @@ public final class Coordinator {
 	}
 
 	/** Handles the handover of another leader. */
-	public void onHandover(Message.Handover handover, long now) {
+	public void onHandover(OwnershipHandover wire, long now) {
+		Handover handover = Handover.of(wire);
 		this.handovers.add(handover, now);
 		if (this.succession != null) {
 			this.succession.onHandover(handover);
@@ -211,17 +220,17 @@ public final class Coordinator {
 	 * Handles a report. The lease of a process ends after it has ceased to be a member.
 	 * While the votes of the term have lapsed, the answer waits.
 	 */
-	public void onReport(NodeId from, Message.Report report, long now) {
+	public void onReport(NodeId from, OwnershipReport report, long now) {
 		Succession succession = this.succession;
 		if (succession == null || !this.watch.isMember(from)) {
 			return;
 		}
-		RemoteSession known = this.sessions.get(report.process());
+		RemoteSession known = this.sessions.get(report.getProcess());
 		if (needsRegistration(known, report)) {
-			requestRegistration(from, report.highest(), now);
+			requestRegistration(from, report.getHighest(), now);
 			return;
 		}
-		if (report.position() == null) {
+		if (!report.hasPosition()) {
 			// claims outside of the batches are not counted, so no answer may renew them
 			return;
 		}
@@ -232,12 +241,12 @@ public final class Coordinator {
 		boolean wasAlive = isAlive(session, now);
 		Set<Key> changed = new LinkedHashSet<>();
 		if (session.onReport(from, report, now)) {
-			report.claims().forEach((claim) -> onClaim(session, claim, changed, now));
-			report.released().forEach((release) -> onRelease(session, release, changed, now));
+			report.getClaimsList().forEach((claim) -> onClaim(session, claim, changed, now));
+			report.getReleasedList().forEach((release) -> onRelease(session, release, changed, now));
 		}
 		session.endList(report).forEach((omitted) -> end(omitted, true, changed, now));
 		if (!session.isListing()) {
-			succession.onReport(report.process(), from, now + report.formerOwnersFor());
+			succession.onReport(report.getProcess(), from, now + report.getFormerOwnersFor());
 		}
 		changed.forEach((key) -> assign(key, now));
 		resume(!wasAlive, now);
@@ -246,14 +255,14 @@ public final class Coordinator {
 		this.checkAt = Math.min(this.checkAt, Math.min(nextRetry(now), nextExpiry(session)));
 	}
 
-	private boolean needsRegistration(@Nullable RemoteSession known, Message.Report report) {
-		if (report.registration() < this.firstNumber) {
+	private boolean needsRegistration(@Nullable RemoteSession known, OwnershipReport report) {
+		if (report.getRegistration() < this.firstNumber) {
 			return true;
 		}
 		if (known != null) {
 			return known.needsRegistration(report);
 		}
-		return report.registration() <= this.forgotten;
+		return report.getRegistration() <= this.forgotten;
 	}
 
 	/**
@@ -271,53 +280,54 @@ public final class Coordinator {
 			offer = ++this.highest;
 			this.offers.put(member, offer);
 		}
-		this.output.accept(member, new Message.Registration(offer, M5Wire.BATCHES));
+		this.output.accept(member,
+				OwnershipRegistration.newBuilder().setRegistration(offer).setBatches(M5Wire.BATCHES).build());
 	}
 
-	private RemoteSession addSession(Message.Report report, NodeId member, long now) {
-		RemoteSession session = new RemoteSession(now - report.runningFor(), member, this.toAnswer);
-		this.sessions.put(report.process(), session);
+	private RemoteSession addSession(OwnershipReport report, NodeId member, long now) {
+		RemoteSession session = new RemoteSession(now - report.getRunningFor(), member, this.toAnswer);
+		this.sessions.put(report.getProcess(), session);
 		return session;
 	}
 
-	private void onClaim(RemoteSession session, Message.Claim claim, Set<Key> changed, long now) {
-		session.onListed(claim.number());
-		RemoteClaim known = session.claims.get(claim.number());
+	private void onClaim(RemoteSession session, OwnershipClaim claim, Set<Key> changed, long now) {
+		session.onListed(claim.getNumber());
+		RemoteClaim known = session.claims.get(claim.getNumber());
 		if (known == null) {
-			Key key = this.keys.computeIfAbsent(new Key.Id(claim.kind(), claim.key()), this::newKey);
+			Key key = this.keys.computeIfAbsent(Key.Id.of(claim.getLock(), claim.getKey()), this::newKey);
 			changed.add(key);
-			if (claim.token() != 0 && (!session.isNew() || key.owner != null)) {
-				session.revoked.add(claim.number());
+			if (claim.getToken() != 0 && (!session.isNew() || key.owner != null)) {
+				session.revoked.add(claim.getNumber());
 				return;
 			}
-			known = new RemoteClaim(session, claim.number(), key, now - claim.age());
-			session.claims.put(claim.number(), known);
-			if (claim.token() != 0) {
-				key.giveTo(known, claim.token(), known.since);
+			known = new RemoteClaim(session, claim.getNumber(), key, now - claim.getAge());
+			session.claims.put(claim.getNumber(), known);
+			if (claim.getToken() != 0) {
+				key.giveTo(known, claim.getToken(), known.since);
 				key.waiting.forEach(RemoteClaim::announce);
 				this.postponed.remove(key);
-				this.highest = Math.max(this.highest, claim.token());
+				this.highest = Math.max(this.highest, claim.getToken());
 			}
 			else {
 				key.waiting.add(known);
-				if (!claim.patient() && key.isLock() && !key.isShard()) {
+				if (!claim.getPatient() && key.isLock() && !key.isShard()) {
 					this.unchecked.add(known);
 				}
 				// the owner has not released the key before the last leader ended
-				key.released &= !session.isNew() || claim.knownOwner() == 0;
+				key.released &= !session.isNew() || claim.getKnownOwner() == 0;
 			}
 		}
 		else if (known.isOwner()) {
-			known.grantDue |= claim.token() == 0;
+			known.grantDue |= claim.getToken() == 0;
 		}
-		else if (claim.token() != 0) {
+		else if (claim.getToken() != 0) {
 			// another leader granted it, which is possible without a quorum
 			end(known, false, changed, now);
-			session.revoked.add(claim.number());
+			session.revoked.add(claim.getNumber());
 			return;
 		}
 		known.announce();
-		this.backups.onCheckpoint(known, claim.checkpoint(), now);
+		this.backups.onCheckpoint(known, Checkpoint.of(claim.getCheckpoint()), now);
 	}
 
 	private Key newKey(Key.Id id) {
@@ -340,14 +350,15 @@ public final class Coordinator {
 		return now < session.reportedAt + this.lease.stretch(RECENT_MS) && this.watch.isAvailable(session.member);
 	}
 
-	private void onRelease(RemoteSession session, Message.Release release, Set<Key> changed, long now) {
-		session.revoked.remove(release.number());
-		RemoteClaim claim = session.claims.get(release.number());
+	private void onRelease(RemoteSession session, OwnershipRelease release, Set<Key> changed, long now) {
+		session.revoked.remove(release.getNumber());
+		RemoteClaim claim = session.claims.get(release.getNumber());
 		if (claim != null) {
-			if (release.checkpoint().isAfter(claim.key.checkpoint)) {
-				claim.key.checkpoint = release.checkpoint();
+			Checkpoint checkpoint = Checkpoint.of(release.getCheckpoint());
+			if (checkpoint.isAfter(claim.key.checkpoint)) {
+				claim.key.checkpoint = checkpoint;
 			}
-			end(claim, !release.abandoned(), changed, now);
+			end(claim, !release.getAbandoned(), changed, now);
 		}
 	}
 
@@ -511,14 +522,14 @@ public final class Coordinator {
 	 * @return the keys with their owners; null if this node is not the leader, or does
 	 * not know all owners yet
 	 */
-	public @Nullable List<Message.KeyState> owners(long now) {
+	public @Nullable List<OwnershipKey> owners(long now) {
 		if (!leads(now) || !isEveryOwnerKnown(now)) {
 			return null;
 		}
-		List<Message.KeyState> states = new ArrayList<>();
+		List<OwnershipKey> states = new ArrayList<>();
 		for (Key key : this.keys.values()) {
 			if (key.owner != null && !key.isShard()) {
-				states.add(key.toMessage(key.owner, now));
+				states.add(key.toWire(key.owner, now));
 			}
 		}
 		return states;
@@ -558,7 +569,7 @@ public final class Coordinator {
 		}
 		int factor = this.term.stretch().factorAt(now);
 		for (RemoteSession session : this.toAnswer) {
-			for (Message.Answer answer : session.answers(this.highest, factor, this.capacity, this.freed, now)) {
+			for (OwnershipAnswer answer : session.answers(this.highest, factor, this.capacity, this.freed, now)) {
 				this.output.accept(session.member, answer);
 			}
 		}

@@ -20,6 +20,7 @@ import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipOwners;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.time.Pacing;
 import io.clusterboot.messaging.Messenger;
@@ -100,18 +101,18 @@ final class CoordinatorRuntime {
 		return call((now) -> this.coordinator.areKeysFree());
 	}
 
-	void onReport(NodeId from, Message.Report report) {
+	void onReport(NodeId from, OwnershipReport report) {
 		run((now) -> this.coordinator.onReport(from, report, now));
 	}
 
 	void onHandover(OwnershipHandover wire) {
-		run((now) -> this.coordinator.onHandover(MessageConverter.fromWire(wire), now));
+		run((now) -> this.coordinator.onHandover(wire, now));
 	}
 
 	String onMove(OwnershipMove move) {
 		NodeAddress target = move.getHost().isEmpty() ? null : new NodeAddress(move.getHost(), move.getPort());
 		String refusal = call((now) -> this.coordinator.move(move.getKey(), target, now));
-		return MessageConverter.refusalToWire(refusal);
+		return (refusal != null) ? refusal : "";
 	}
 
 	/** Answers with the first keys that follow the previous page. */
@@ -119,19 +120,18 @@ final class CoordinatorRuntime {
 		if (query.hasLock()) {
 			return call((now) -> describe(this.coordinator.lock(query.getLock(), now), now));
 		}
-		List<Message.KeyState> owners = call(this.coordinator::owners);
+		List<OwnershipKey> owners = call(this.coordinator::owners);
 		if (owners == null) {
 			return OwnershipOwners.getDefaultInstance();
 		}
-		OwnershipKey last = query.getAfter();
-		Key.Id after = query.hasAfter() ? new Key.Id(MessageConverter.kind(last.getLock()), last.getKey()) : null;
-		Queue<Message.KeyState> rest = new PriorityQueue<>(Comparator.comparing(CoordinatorRuntime::id));
-		owners.stream().filter((key) -> after == null || id(key).compareTo(after) > 0).forEach(rest::add);
+		Key.Id after = query.hasAfter() ? Key.Id.of(query.getAfter()) : null;
+		Queue<OwnershipKey> rest = new PriorityQueue<>(Comparator.comparing(Key.Id::of));
+		owners.stream().filter((key) -> after == null || Key.Id.of(key).compareTo(after) > 0).forEach(rest::add);
 		OwnershipOwners.Builder page = OwnershipOwners.newBuilder().setKnown(true);
 		long room = this.capacity.batchBytes();
 		while (!rest.isEmpty() && (page.getKeysCount() == 0 || Capacity.entryBytes(rest.element()) <= room)) {
 			room -= Capacity.entryBytes(rest.element());
-			page.addKeys(MessageConverter.toWire(rest.remove()));
+			page.addKeys(rest.remove());
 		}
 		return page.setMore(!rest.isEmpty()).build();
 	}
@@ -142,7 +142,7 @@ final class CoordinatorRuntime {
 		}
 		OwnershipOwners.Builder answer = OwnershipOwners.newBuilder().setKnown(true).setWaiting(lock.waiting.size());
 		if (lock.owner != null) {
-			answer.addKeys(MessageConverter.toWire(lock.toMessage(lock.owner, now)));
+			answer.addKeys(lock.toWire(lock.owner, now));
 		}
 		int room = this.capacity.batchBytes() - answer.build().getSerializedSize();
 		for (RemoteClaim claim : lock.waiting) {
@@ -155,10 +155,6 @@ final class CoordinatorRuntime {
 					OwnershipKey.newBuilder().setHost(member.host()).setPort(member.port()).setAge(now - claim.since));
 		}
 		return answer.build();
-	}
-
-	private static Key.Id id(Message.KeyState key) {
-		return new Key.Id(key.kind(), key.key());
 	}
 
 	private void run(LongConsumer action) {

@@ -131,8 +131,7 @@ public final class DefaultOwnership implements Ownership {
 			Instant now = Instant.now();
 			List<LockStatus.Waiter> waiters = answer.getWaitersList()
 				.stream()
-				.map((waiter) -> new LockStatus.Waiter(new NodeAddress(waiter.getHost(), waiter.getPort()),
-						now.minusMillis(waiter.getAge())))
+				.map((waiter) -> new LockStatus.Waiter(Key.memberOf(waiter), now.minusMillis(waiter.getAge())))
 				.toList();
 			OwnedKey holder = (answer.getKeysCount() > 0) ? toOwnedKey(answer.getKeys(0), now) : null;
 			return new LockStatus(holder, answer.getWaiting(), waiters);
@@ -149,7 +148,7 @@ public final class DefaultOwnership implements Ownership {
 	}
 
 	private static OwnedKey toOwnedKey(OwnershipKey key, Instant now) {
-		return new OwnedKey(key.getKey(), key.getLock(), new NodeAddress(key.getHost(), key.getPort()), key.getToken(),
+		return new OwnedKey(key.getKey(), key.getLock(), Key.memberOf(key), key.getToken(),
 				now.minusMillis(key.getAge()));
 	}
 
@@ -159,9 +158,8 @@ public final class DefaultOwnership implements Ownership {
 		if (member != null) {
 			move.setHost(member.host()).setPort(member.port());
 		}
-		return askLeader(move.build(), String.class).thenAccept((answer) -> {
-			String refusal = MessageConverter.refusalFromWire(answer);
-			if (refusal != null) {
+		return askLeader(move.build(), String.class).thenAccept((refusal) -> {
+			if (refusal != null && !refusal.isEmpty()) {
 				throw new IllegalArgumentException(refusal);
 			}
 		});

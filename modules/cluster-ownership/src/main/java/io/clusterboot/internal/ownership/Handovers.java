@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.BiConsumer;
 
+import com.google.protobuf.MessageLite;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
@@ -14,23 +15,23 @@ import io.clusterboot.internal.time.LeaseTimes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@linkplain Message.Handover handovers} that a later term of this node may
- * follow, and sends the one of its own last term to the members that may succeed it. A
- * handover that is lost only makes the next leader wait. Times are monotonic ms.
+ * Keeps the {@linkplain Handover handovers} that a later term of this node may follow,
+ * and sends the one of its own last term to the members that may succeed it. A handover
+ * that is lost only makes the next leader wait. Times are monotonic ms.
  */
 final class Handovers {
 
 	/** The next leader is usually the first member that stays. */
 	private static final int LIKELY_SUCCESSORS = 3;
 
-	private final BiConsumer<NodeId, Message> output;
+	private final BiConsumer<NodeId, MessageLite> output;
 
 	private final LeaseTimes lease;
 
 	private final Deque<Received> received = new ArrayDeque<>();
 
 	/** The handover of the last term; null if it has none or has not ended. */
-	private Message.@Nullable Handover own;
+	private @Nullable Handover own;
 
 	private long ownUntil;
 
@@ -38,7 +39,7 @@ final class Handovers {
 
 	private @Nullable ClusterState state;
 
-	Handovers(BiConsumer<NodeId, Message> output, LeaseTimes lease) {
+	Handovers(BiConsumer<NodeId, MessageLite> output, LeaseTimes lease) {
 		this.lease = lease;
 		this.output = output;
 	}
@@ -53,13 +54,13 @@ final class Handovers {
 	}
 
 	/** A handover is of no use when the leases that it lists have ended. */
-	void add(Message.Handover handover, long now) {
+	void add(Handover handover, long now) {
 		this.received.removeIf((earlier) -> now >= earlier.at() + this.lease.end());
 		this.received.add(new Received(handover, now));
 	}
 
 	/** A term begins. Returns the handovers that it may follow. */
-	List<Message.Handover> onTermBegun(long now) {
+	List<Handover> onTermBegun(long now) {
 		this.own = null;
 		return this.received.stream()
 			.filter((entry) -> now < entry.at() + this.lease.end())
@@ -67,7 +68,7 @@ final class Handovers {
 			.toList();
 	}
 
-	void onTermEnded(Message.Handover handover, long now) {
+	void onTermEnded(Handover handover, long now) {
 		this.own = handover;
 		this.ownUntil = now + this.lease.end();
 		add(handover, now);
@@ -85,7 +86,7 @@ final class Handovers {
 
 	private void send(Member member) {
 		if (this.own != null) {
-			this.output.accept(member.id(), this.own);
+			this.output.accept(member.id(), this.own.toWire());
 		}
 	}
 
@@ -94,7 +95,7 @@ final class Handovers {
 		return this.own != null && this.own.owners().isEmpty();
 	}
 
-	private record Received(Message.Handover handover, long at) {
+	private record Received(Handover handover, long at) {
 	}
 
 }

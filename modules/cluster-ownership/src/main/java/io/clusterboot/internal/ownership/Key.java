@@ -6,6 +6,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import org.jspecify.annotations.Nullable;
 
 /** The leader's record of a key: its owner, the claims that wait, and its checkpoint. */
@@ -114,13 +115,35 @@ final class Key {
 		return null;
 	}
 
-	Message.KeyState toMessage(RemoteClaim owner, long now) {
-		return new Message.KeyState(this.id.name, owner.session.member.address(), this.token, now - this.since,
-				this.checkpoint, this.backedUp, this.id.kind);
+	OwnershipKey toWire(RemoteClaim owner, long now) {
+		NodeAddress address = owner.session.member.address();
+		return OwnershipKey.newBuilder()
+			.setKey(this.id.name)
+			.setHost(address.host())
+			.setPort(address.port())
+			.setToken(this.token)
+			.setAge(now - this.since)
+			.setCheckpoint(this.checkpoint.toWire())
+			.setBackedUp(this.backedUp)
+			.setLock(isLock())
+			.build();
+	}
+
+	/** Returns the member that owns a key, or waits for it. */
+	static NodeAddress memberOf(OwnershipKey key) {
+		return new NodeAddress(key.getHost(), key.getPort());
 	}
 
 	/** A lock may have the name of a singleton. */
 	record Id(ClaimKind kind, String name) implements Comparable<Id> {
+
+		static Id of(boolean lock, String name) {
+			return new Id(lock ? ClaimKind.LOCK : ClaimKind.SINGLETON, name);
+		}
+
+		static Id of(OwnershipKey key) {
+			return of(key.getLock(), key.getKey());
+		}
 
 		@Override
 		public int compareTo(Id other) {

@@ -1,6 +1,8 @@
 package io.clusterboot.internal.ownership;
 
-import java.util.List;
+import io.clusterboot.internal.ownership.v1.OwnershipClaim;
+import io.clusterboot.internal.ownership.v1.OwnershipRelease;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 
 /** A key that this process owns or waits for. {@link LocalClaims} keeps it. */
 final class LocalClaim {
@@ -55,14 +57,24 @@ final class LocalClaim {
 	}
 
 	/** Adds the claim or its end to a report. */
-	void addTo(List<Message.Claim> claims, List<Message.Release> released, long now) {
+	void addTo(OwnershipReport.Builder report, long now) {
 		this.reported = true;
 		if (this.ended) {
-			released.add(new Message.Release(this.number, this.checkpoint, this.downed));
+			report.addReleased(OwnershipRelease.newBuilder()
+				.setNumber(this.number)
+				.setCheckpoint(this.checkpoint.toWire())
+				.setAbandoned(this.downed));
 		}
 		else {
-			claims.add(new Message.Claim(this.number, this.kind, this.key, this.token, now - this.since,
-					this.checkpoint, isOwner() ? 0 : this.knownOwner, this.patient));
+			report.addClaims(OwnershipClaim.newBuilder()
+				.setNumber(this.number)
+				.setLock(this.kind == ClaimKind.LOCK)
+				.setKey(this.key)
+				.setToken(this.token)
+				.setAge(now - this.since)
+				.setCheckpoint(this.checkpoint.toWire())
+				.setKnownOwner(isOwner() ? 0 : this.knownOwner)
+				.setPatient(this.patient));
 		}
 	}
 

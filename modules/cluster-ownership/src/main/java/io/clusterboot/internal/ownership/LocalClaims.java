@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
+import io.clusterboot.internal.ownership.v1.OwnershipGrant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,15 +65,16 @@ final class LocalClaims {
 		setCheckpoint(claim, new Checkpoint(claim.token, number, text));
 	}
 
-	void grant(LocalClaim claim, Message.Grant grant, long now) {
-		claim.token = grant.token();
+	void grant(LocalClaim claim, OwnershipGrant grant, long now) {
+		claim.token = grant.getToken();
 		claim.since = now;
 		this.working.add(claim);
 		if (claim.kind == ClaimKind.LOCK && ShardClaim.isShard(claim.key)) {
 			this.shards.add(claim);
 		}
-		if (!grant.checkpoint().equals(claim.checkpoint)) {
-			setCheckpoint(claim, grant.checkpoint());
+		Checkpoint checkpoint = Checkpoint.of(grant.getCheckpoint());
+		if (!checkpoint.equals(claim.checkpoint)) {
+			setCheckpoint(claim, checkpoint);
 		}
 	}
 

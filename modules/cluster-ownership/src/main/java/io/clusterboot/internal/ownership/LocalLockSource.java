@@ -13,6 +13,7 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.WatchedWork;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.ownership.v1.OwnershipGrant;
 import io.clusterboot.internal.time.Timing;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +67,11 @@ final class LocalLockSource extends LockSource {
 		this.lastToken = Math.max(this.lastToken + 1, TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
 		Map.Entry<Long, ClaimListener> first = queue.entrySet().iterator().next();
 		first.getValue()
-			.onGranted(new Message.Grant(first.getKey(), this.lastToken, Checkpoint.NONE, true, Vacancy.UNKNOWN));
+			.onGranted(OwnershipGrant.newBuilder()
+				.setNumber(first.getKey())
+				.setToken(this.lastToken)
+				.setReleased(true)
+				.build());
 	}
 
 	@Override

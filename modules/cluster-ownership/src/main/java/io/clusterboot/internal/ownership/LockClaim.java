@@ -12,6 +12,8 @@ import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.WatchedWork;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.ownership.LockTimeout.Verdict;
+import io.clusterboot.internal.ownership.v1.OwnershipGrant;
+import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import org.jspecify.annotations.Nullable;
 
 /** A lock that this process waits for or holds. */
@@ -42,7 +44,7 @@ public final class LockClaim implements ClaimListener {
 	/** Whether the leader has answered that the lock has another holder. */
 	private volatile boolean waiting;
 
-	private volatile Message.@Nullable KeyState holder;
+	private volatile @Nullable OwnershipKey holder;
 
 	private volatile String detail = "";
 
@@ -166,9 +168,9 @@ public final class LockClaim implements ClaimListener {
 		}
 		// without a lease, the answer of the leader is outdated
 		if (this.waiting && this.runtime.isValid()) {
-			Message.KeyState holder = this.holder;
-			this.detail = (holder != null) ? ". When this attempt began, " + holder.owner() + " had held it for "
-					+ holder.age() / 1000 + " s, with fencing token " + holder.token() : "";
+			OwnershipKey holder = this.holder;
+			this.detail = (holder != null) ? ". When this attempt began, " + Key.memberOf(holder) + " had held it for "
+					+ holder.getAge() / 1000 + " s, with fencing token " + holder.getToken() : "";
 			return this.mayBeDeadlocked ? LockRefusal.DEADLOCK : LockRefusal.HELD;
 		}
 		KeyDelay delay = this.runtime.delay();
@@ -191,14 +193,15 @@ public final class LockClaim implements ClaimListener {
 	}
 
 	@Override
-	public void onGranted(Message.Grant grant) {
-		this.verdict = this.timeout.judge(grant.vacancy(), this.waiting, waitedNanos());
-		this.token = grant.token();
+	public void onGranted(OwnershipGrant grant) {
+		this.verdict = this.timeout.judge(new Vacancy(grant.getVacantFor(), grant.getHeldBefore()), this.waiting,
+				waitedNanos());
+		this.token = grant.getToken();
 		this.runtime.afterSession(this.onChange);
 	}
 
 	@Override
-	public void onWaiting(Message.@Nullable KeyState owner) {
+	public void onWaiting(@Nullable OwnershipKey owner) {
 		this.holder = owner;
 		this.waiting = true;
 		this.runtime.afterSession(this.onChange);

@@ -5,6 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import com.google.protobuf.MessageLite;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
@@ -44,7 +45,7 @@ final class Outbox {
 		this.flushLater = flushLater;
 	}
 
-	void add(NodeId to, Message message) {
+	void add(NodeId to, MessageLite message) {
 		this.letters.add(new Letter(to, message));
 	}
 
@@ -68,9 +69,9 @@ final class Outbox {
 		}
 	}
 
-	private void send(NodeId to, Message message) {
+	private void send(NodeId to, MessageLite message) {
 		try {
-			this.messenger.tell(to, OwnershipRuntime.HANDLER, MessageConverter.toWire(message), Map.of(), false,
+			this.messenger.tell(to, OwnershipRuntime.HANDLER, message, Map.of(), false,
 					(failure) -> onUndelivered(to, message, failure));
 		}
 		catch (UndeliveredException ex) {
@@ -79,7 +80,7 @@ final class Outbox {
 	}
 
 	/** Returns true, as the protocol repeats the message: it is no dead letter. */
-	private boolean onUndelivered(NodeId to, Message message, UndeliveredException failure) {
+	private boolean onUndelivered(NodeId to, MessageLite message, UndeliveredException failure) {
 		Reason reason = failure.reason();
 		if (reason == Reason.PAYLOAD_TOO_LARGE || reason == Reason.NOT_ENCODABLE || reason == Reason.QUEUE_FULL) {
 			this.notices.log(Level.WARN, "ownership.message-unsent", reason + message.getClass()
@@ -95,7 +96,7 @@ final class Outbox {
 		return true;
 	}
 
-	private record Letter(NodeId to, Message message) {
+	private record Letter(NodeId to, MessageLite message) {
 	}
 
 }

@@ -17,6 +17,9 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
+import com.google.protobuf.UnsafeByteOperations;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
@@ -30,10 +33,12 @@ import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.WatchedWork;
 import io.clusterboot.internal.history.HistoryEntryType;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
 import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
 import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.publishing.OncePerState;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.LeaseClock;
@@ -130,12 +135,12 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 				cluster.timeoutFactor(), this.outbox::add, this::listener);
 		this.coordinator = new CoordinatorRuntime(cluster, messenger, capacity, this.alarm);
 		onTell(OwnershipRegistration.class, this::onRegistration);
-		route(MessageConverter.ANSWER, byte[].class, (message) -> {
-			onAnswer(message.sender(), MessageConverter.readAnswer((byte[]) message.payload()));
+		route(MessageNames.of(OwnershipAnswer.class), byte[].class, (message) -> {
+			onAnswer(message.sender(), parse(OwnershipAnswer.parser(), (byte[]) message.payload()));
 			return null;
 		});
-		route(MessageConverter.REPORT, byte[].class, (message) -> {
-			this.coordinator.onReport(message.sender(), MessageConverter.readReport((byte[]) message.payload()));
+		route(MessageNames.of(OwnershipReport.class), byte[].class, (message) -> {
+			this.coordinator.onReport(message.sender(), parse(OwnershipReport.parser(), (byte[]) message.payload()));
 			return null;
 		});
 		onTell(OwnershipHandover.class, (from, handover) -> this.coordinator.onHandover(handover));
@@ -161,6 +166,11 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 		route(MessageNames.of(type), type, (message) -> handler.apply(type.cast(message.payload())));
 	}
 
+	/** Refuses a number of over ten bytes too, which the parser of arrays accepts. */
+	static <M> M parse(Parser<M> parser, byte[] bytes) throws InvalidProtocolBufferException {
+		return parser.parseFrom(UnsafeByteOperations.unsafeWrap(bytes));
+	}
+
 	private void route(String name, Type type, MessageHandler handler) {
 		this.types.put(name, type);
 		this.routes.put(name, handler);
@@ -171,10 +181,10 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 	}
 
 	private void onRegistration(NodeId from, OwnershipRegistration wire) {
-		run((now) -> this.session.onRegistration(from, MessageConverter.fromWire(wire), now));
+		run((now) -> this.session.onRegistration(from, wire, now));
 	}
 
-	private void onAnswer(NodeId from, Message.Answer answer) {
+	private void onAnswer(NodeId from, OwnershipAnswer answer) {
 		run((now) -> this.session.onAnswer(from, answer, now));
 	}
 

@@ -9,18 +9,22 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
+import io.clusterboot.internal.ownership.v1.OwnershipGrant;
+import io.clusterboot.internal.ownership.v1.OwnershipKey;
+import io.clusterboot.internal.ownership.v1.OwnershipPosition;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.time.LeaseTimes;
 import io.clusterboot.internal.time.Pacing;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A process that has reported in this term: its claims, which of its reports count, and
- * what it has yet to be told. See {@link Message.Position} for the batches.
+ * what it has yet to be told. See {@link OwnershipPosition} for the batches.
  */
 final class RemoteSession {
 
@@ -83,38 +87,39 @@ final class RemoteSession {
 	}
 
 	/** Whether a report is so old that it must not even prolong the lease. */
-	boolean isOutdated(Message.Report report) {
-		return report.registration() < this.registration;
+	boolean isOutdated(OwnershipReport report) {
+		return report.getRegistration() < this.registration;
 	}
 
 	/** Whether the process must register again, and list its claims anew. */
-	boolean needsRegistration(Message.Report report) {
-		return this.expired && report.registration() <= this.registration;
+	boolean needsRegistration(OwnershipReport report) {
+		return this.expired && report.getRegistration() <= this.registration;
 	}
 
 	/**
 	 * Handles the header of a report.
 	 * @return whether its changes are the next ones
 	 */
-	boolean onReport(NodeId from, Message.Report report, long now) {
-		Message.Position position = Objects.requireNonNull(report.position());
-		if (report.registration() > this.registration) {
-			onRegistered(report.registration());
+	boolean onReport(NodeId from, OwnershipReport report, long now) {
+		OwnershipPosition position = report.getPosition();
+		if (report.getRegistration() > this.registration) {
+			onRegistered(report.getRegistration());
 		}
 		this.member = from;
-		this.number = Math.max(this.number, report.number());
-		this.sentAt = Math.max(this.sentAt, report.sentAt());
+		this.number = Math.max(this.number, report.getNumber());
+		this.sentAt = Math.max(this.sentAt, report.getSentAt());
 		this.reportedAt = now;
-		while (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().number <= position.received()) {
+		while (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().number <= position.getReceived()) {
 			this.unconfirmed.removeFirst();
 			this.repeatPause = FIRST_REPEAT_PAUSE_MS;
 		}
-		boolean isNext = report.hasChanges() && position.sent() == this.received + 1;
+		boolean hasChanges = report.getClaimsCount() + report.getReleasedCount() > 0;
+		boolean isNext = hasChanges && position.getSent() == this.received + 1;
 		if (isNext) {
 			this.received++;
 		}
-		this.checked = Math.max(this.checked, (position.sent() <= this.received) ? position.check() : 0);
-		this.repeatDue |= !report.hasChanges();
+		this.checked = Math.max(this.checked, (position.getSent() <= this.received) ? position.getCheck() : 0);
+		this.repeatDue |= !hasChanges;
 		if (!isNext || this.received % (BatchReporter.WINDOW / 2) == 0) {
 			this.toAnswer.add(this);
 		}
@@ -142,10 +147,10 @@ final class RemoteSession {
 	 * Ends the list of all claims, if this report completes it.
 	 * @return the claims that the list omits
 	 */
-	List<RemoteClaim> endList(Message.Report report) {
+	List<RemoteClaim> endList(OwnershipReport report) {
 		Set<Long> listed = this.listed;
-		Message.Position position = Objects.requireNonNull(report.position());
-		if (listed == null || !position.whole() || position.sent() > this.received) {
+		OwnershipPosition position = report.getPosition();
+		if (listed == null || !position.getWhole() || position.getSent() > this.received) {
 			return List.of();
 		}
 		this.listed = null;
@@ -201,11 +206,11 @@ final class RemoteSession {
 	 * keys of the process. So it does that only if the coordinator knows them all, and if
 	 * it names each one that is revoked.
 	 */
-	List<Message.Answer> answers(long highest, int factor, Capacity capacity, FreedLocks freed, long now) {
+	List<OwnershipAnswer> answers(long highest, int factor, Capacity capacity, FreedLocks freed, long now) {
 		int maxRevoked = capacity.batchBytes() / 4 / Capacity.NUMBER_BYTES;
 		List<Long> revoked = this.revoked.isEmpty() ? List.of() : this.revoked.stream().limit(maxRevoked).toList();
 		boolean renews = !isListing() && revoked.size() == this.revoked.size();
-		List<Message.Answer> answers = new ArrayList<>(1);
+		List<OwnershipAnswer> answers = new ArrayList<>(1);
 		if (renews && revoked.isEmpty() && this.repeatDue && now >= this.repeatAt && !this.unconfirmed.isEmpty()) {
 			this.repeatAt = now + this.repeatPause;
 			this.repeatPause = Math.min(2 * this.repeatPause, LeaseTimes.VALIDITY_MS);
@@ -235,10 +240,20 @@ final class RemoteSession {
 		return batch;
 	}
 
-	private Message.Answer answer(Batch batch, long highest, int factor, List<Long> revoked, boolean renews) {
-		return new Message.Answer(this.registration, this.number, this.sentAt, highest, batch.grants, revoked,
-				batch.recalled, batch.waiting, batch.keys,
-				new Message.Position(batch.number, this.received, renews, this.check), factor);
+	private OwnershipAnswer answer(Batch batch, long highest, int factor, List<Long> revoked, boolean renews) {
+		return batch.content.setRegistration(this.registration)
+			.setNumber(this.number)
+			.setSentAt(this.sentAt)
+			.setHighest(highest)
+			.clearRevoked()
+			.addAllRevoked(revoked)
+			.setPosition(OwnershipPosition.newBuilder()
+				.setSent(batch.number)
+				.setReceived(this.received)
+				.setWhole(renews)
+				.setCheck(this.check))
+			.setTimeoutFactor((factor > 1) ? factor : 0)
+			.build();
 	}
 
 	/** The news in one answer. */
@@ -246,13 +261,7 @@ final class RemoteSession {
 
 		private final long number;
 
-		private final List<Message.Grant> grants = new ArrayList<>();
-
-		private final List<Long> recalled = new ArrayList<>();
-
-		private final List<Long> waiting = new ArrayList<>();
-
-		private final List<Message.KeyState> keys = new ArrayList<>();
+		private final OwnershipAnswer.Builder content = OwnershipAnswer.newBuilder();
 
 		private int bytes;
 
@@ -269,8 +278,7 @@ final class RemoteSession {
 			}
 			boolean grants = owner == claim && claim.grantDue;
 			boolean recalls = owner == claim && key.recalled;
-			Message.KeyState state = (key.isLock() && (owner == claim || key.isShard())) ? null
-					: key.toMessage(owner, now);
+			OwnershipKey state = (key.isLock() && (owner == claim || key.isShard())) ? null : key.toWire(owner, now);
 			if (state != null && key.isLock() && Capacity.entryBytes(state) + Capacity.NUMBER_BYTES > room) {
 				// the holder of a lock only explains a wait
 				state = null;
@@ -284,20 +292,35 @@ final class RemoteSession {
 			this.bytes += size;
 			if (grants) {
 				claim.grantDue = false;
-				this.grants.add(new Message.Grant(claim.number, key.token, key.checkpoint, key.released,
-						(key.isLock() && !key.isShard()) ? freed.vacancy(key.id.name(), now) : Vacancy.UNKNOWN,
-						key.isShard() ? key.formerToken : 0));
+				this.content.addGrants(grant(claim, freed, now));
 			}
 			if (recalls) {
-				this.recalled.add(claim.number);
+				this.content.addRecalled(claim.number);
 			}
 			if (owner != claim) {
-				this.waiting.add(claim.number);
+				this.content.addWaiting(claim.number);
 			}
 			if (state != null) {
-				this.keys.add(state);
+				this.content.addKeys(state);
 			}
 			return true;
+		}
+
+		private static OwnershipGrant grant(RemoteClaim claim, FreedLocks freed, long now) {
+			Key key = claim.key;
+			OwnershipGrant.Builder grant = OwnershipGrant.newBuilder()
+				.setNumber(claim.number)
+				.setToken(key.token)
+				.setCheckpoint(key.checkpoint.toWire())
+				.setReleased(key.released);
+			if (key.isShard()) {
+				grant.setFormerToken(key.formerToken);
+			}
+			else if (key.isLock()) {
+				Vacancy vacancy = freed.vacancy(key.id.name(), now);
+				grant.setVacantFor(vacancy.millis()).setHeldBefore(vacancy.heldBefore());
+			}
+			return grant.build();
 		}
 
 	}

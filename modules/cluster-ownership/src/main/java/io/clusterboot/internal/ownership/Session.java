@@ -11,9 +11,15 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
+import com.google.protobuf.MessageLite;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
+import io.clusterboot.internal.ownership.v1.OwnershipGrant;
+import io.clusterboot.internal.ownership.v1.OwnershipKey;
+import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.time.LeaseTimes;
 import io.clusterboot.internal.time.Pacing;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +42,7 @@ public final class Session {
 
 	private final LongSupplier startedAt;
 
-	private final BiConsumer<NodeId, Message> output;
+	private final BiConsumer<NodeId, MessageLite> output;
 
 	/** Finds the listener of a claim by its number. */
 	private final LongFunction<ClaimListener> listeners;
@@ -114,7 +120,7 @@ public final class Session {
 	 * @param output receives the outputs in order
 	 */
 	public Session(long process, LongSupplier startedAt, Capacity capacity, int timeoutFactor,
-			BiConsumer<NodeId, Message> output, LongFunction<ClaimListener> listeners) {
+			BiConsumer<NodeId, MessageLite> output, LongFunction<ClaimListener> listeners) {
 		this.leases = new LeaseTimes(timeoutFactor);
 		this.watch = new ProcessWatch(this.leases);
 		this.process = process;
@@ -280,11 +286,11 @@ public final class Session {
 	}
 
 	/** Handles a request to register with a coordinator. */
-	public void onRegistration(NodeId from, Message.Registration request, long now) {
+	public void onRegistration(NodeId from, OwnershipRegistration request, long now) {
 		expire(now);
-		if (request.registration() > this.highest) {
-			this.highest = request.registration();
-			this.registration = request.registration();
+		if (request.getRegistration() > this.highest) {
+			this.highest = request.getRegistration();
+			this.registration = request.getRegistration();
 			this.coordinator = from;
 			this.answeredAt = now;
 			this.reporter = this.reporter.restart(this.claims);
@@ -302,47 +308,48 @@ public final class Session {
 	 * work under them could not start. It still proves that the coordinator has counted
 	 * the report, so running work is interrupted that much later.
 	 */
-	public void onAnswer(NodeId from, Message.Answer answer, long now) {
+	public void onAnswer(NodeId from, OwnershipAnswer answer, long now) {
+		// an invalid address refuses the answer before it has any effect
+		answer.getKeysList().forEach(Key::memberOf);
 		expire(now);
-		if (!from.equals(this.coordinator) || answer.registration() != this.registration) {
+		if (!from.equals(this.coordinator) || answer.getRegistration() != this.registration || !answer.hasPosition()) {
 			return;
 		}
-		if (answer.number() > this.answered) {
-			this.answered = answer.number();
-			this.retryPause = Math.max(RETRY_MS, Math.min(2 * (now - answer.sentAt()), LeaseTimes.RENEWAL_MS));
+		if (answer.getNumber() > this.answered) {
+			this.answered = answer.getNumber();
+			this.retryPause = Math.max(RETRY_MS, Math.min(2 * (now - answer.getSentAt()), LeaseTimes.RENEWAL_MS));
 		}
-		answer.revoked().forEach(this::onRevoked);
-		LeaseTimes granted = new LeaseTimes(answer.timeoutFactor());
-		long validUntil = answer.sentAt() + granted.validity();
-		if (answer.renews()) {
+		answer.getRevokedList().forEach(this::onRevoked);
+		LeaseTimes granted = new LeaseTimes(Math.max(1, Math.min(answer.getTimeoutFactor(), Validity.MAX_FACTOR)));
+		long validUntil = answer.getSentAt() + granted.validity();
+		boolean renews = answer.getPosition().getWhole();
+		if (renews) {
 			this.validUntil = Math.max(this.validUntil, validUntil);
 			this.interruptAt = Math.max(this.interruptAt, validUntil + granted.interruptionDelay());
 			this.abandonAt = Math.max(this.abandonAt, validUntil + granted.gracePeriod());
 			this.stopTimeout = granted.stretch(LeaseTimes.STOP_TIMEOUT_MS);
 		}
 		if (now >= validUntil) {
-			if (answer.position() != null) {
-				this.reporter.onReceipt(answer.position());
-			}
+			this.reporter.onReceipt(answer.getPosition());
 			return;
 		}
 		this.answeredAt = now;
-		this.highest = Math.max(this.highest, answer.highest());
-		if (answer.renews()) {
-			answer.grants().forEach((grant) -> onGrant(grant, now));
-			answer.recalled().forEach(this::onRecall);
-			answer.keys().forEach(this::onKeyState);
+		this.highest = Math.max(this.highest, answer.getHighest());
+		if (renews) {
+			answer.getGrantsList().forEach((grant) -> onGrant(grant, now));
+			answer.getRecalledList().forEach(this::onRecall);
+			answer.getKeysList().forEach(this::onKeyState);
 			onWaiting(answer);
 			if (isIdle()) {
 				// the report of a change has renewed the lease too
-				this.reportAt = Math.max(this.reportAt, answer.sentAt() + LeaseTimes.IDLE_RENEWAL_MS);
+				this.reportAt = Math.max(this.reportAt, answer.getSentAt() + LeaseTimes.IDLE_RENEWAL_MS);
 			}
 		}
 		this.reporter.onAnswer(answer, now);
 		if (!this.reporter.isSettled()) {
 			flush(now);
 		}
-		else if (this.claims.all().isEmpty() && answer.number() >= this.lastChange) {
+		else if (this.claims.all().isEmpty() && answer.getNumber() >= this.lastChange) {
 			this.reportAt = Long.MAX_VALUE;
 		}
 	}
@@ -357,8 +364,8 @@ public final class Session {
 		}
 	}
 
-	private void onGrant(Message.Grant grant, long now) {
-		LocalClaim claim = this.claims.get(grant.number());
+	private void onGrant(OwnershipGrant grant, long now) {
+		LocalClaim claim = this.claims.get(grant.getNumber());
 		if (claim == null) {
 			return;
 		}
@@ -372,10 +379,10 @@ public final class Session {
 		}
 	}
 
-	private void onWaiting(Message.Answer answer) {
-		Map<Key.Id, Message.KeyState> owners = new HashMap<>();
-		answer.keys().forEach((key) -> owners.put(new Key.Id(key.kind(), key.key()), key));
-		for (long number : answer.waiting()) {
+	private void onWaiting(OwnershipAnswer answer) {
+		Map<Key.Id, OwnershipKey> owners = new HashMap<>();
+		answer.getKeysList().forEach((key) -> owners.put(Key.Id.of(key), key));
+		for (long number : answer.getWaitingList()) {
 			LocalClaim claim = this.claims.get(number);
 			if (claim != null && !claim.isOwner() && !claim.waits) {
 				claim.waits = true;
@@ -392,28 +399,29 @@ public final class Session {
 		}
 	}
 
-	private void onKeyState(Message.KeyState state) {
+	private void onKeyState(OwnershipKey state) {
+		Checkpoint checkpoint = Checkpoint.of(state.getCheckpoint());
 		for (LocalClaim claim : this.claims.singletons()) {
-			if (claim.kind != state.kind() || !claim.key.equals(state.key())) {
+			if (state.getLock() || !claim.key.equals(state.getKey())) {
 				continue;
 			}
 			if (claim.isOwner()) {
-				if (state.backedUp() && state.checkpoint().token() == claim.token) {
-					this.listeners.apply(claim.number).onBackedUp(state.checkpoint().number());
+				if (state.getBackedUp() && checkpoint.token() == claim.token) {
+					this.listeners.apply(claim.number).onBackedUp(checkpoint.number());
 				}
 			}
 			else {
-				claim.knownOwner = state.token();
-				onCheckpoint(claim, state);
+				claim.knownOwner = state.getToken();
+				onCheckpoint(claim, checkpoint, state.getBackedUp());
 			}
 		}
 	}
 
 	/** Stores the checkpoint of another owner, which waits for the confirmation. */
-	private void onCheckpoint(LocalClaim claim, Message.KeyState state) {
-		if (state.checkpoint().isAfter(claim.checkpoint)) {
-			this.claims.setCheckpoint(claim, state.checkpoint());
-			if (!state.backedUp()) {
+	private void onCheckpoint(LocalClaim claim, Checkpoint checkpoint, boolean backedUp) {
+		if (checkpoint.isAfter(claim.checkpoint)) {
+			this.claims.setCheckpoint(claim, checkpoint);
+			if (!backedUp) {
 				onChange(claim);
 			}
 		}
@@ -544,22 +552,23 @@ public final class Session {
 	/** Asks for a registration. No leader reads the claims of a report without one. */
 	private void apply(NodeId to, long now) {
 		this.appliedAt = now;
-		send(to, 0, List.of(), List.of(), null, now);
+		send(to, OwnershipReport.newBuilder(), now);
 	}
 
-	private long report(List<Message.Claim> claims, List<Message.Release> released, Message.Position position,
-			long now) {
-		return send(Objects.requireNonNull(this.coordinator), this.registration, claims, released, position, now);
+	private long report(OwnershipReport.Builder report, long now) {
+		return send(Objects.requireNonNull(this.coordinator), report.setRegistration(this.registration), now);
 	}
 
-	private long send(NodeId to, long registration, List<Message.Claim> claims, List<Message.Release> released,
-			Message.@Nullable Position position, long now) {
-		long startedAt = this.startedAt.getAsLong();
+	private long send(NodeId to, OwnershipReport.Builder report, long now) {
 		this.reportedAt = now;
 		this.output.accept(to,
-				new Message.Report(this.process, registration, ++this.reports, now, this.highest, now - startedAt,
-						now - Math.max(startedAt, this.rejoinedAt), Math.max(now, this.watch.formerOwnersUntil()) - now,
-						LeaseTimes.PLAIN.end(), false, claims, released, position));
+				report.setProcess(this.process)
+					.setNumber(++this.reports)
+					.setSentAt(now)
+					.setHighest(this.highest)
+					.setRunningFor(now - this.startedAt.getAsLong())
+					.setFormerOwnersFor(Math.max(now, this.watch.formerOwnersUntil()) - now)
+					.build());
 		return this.reports;
 	}
 

@@ -1,5 +1,7 @@
 package io.clusterboot.internal.ownership;
 
+import io.clusterboot.internal.ownership.v1.OwnershipGrant;
+
 /** The lock of a shard or a range of entities, which this process waits for or holds. */
 public final class ShardClaim implements ClaimListener {
 
@@ -68,9 +70,9 @@ public final class ShardClaim implements ClaimListener {
 	}
 
 	@Override
-	public void onGranted(Message.Grant grant) {
-		this.formerToken = grant.formerToken();
-		this.token = grant.token();
+	public void onGranted(OwnershipGrant grant) {
+		this.formerToken = grant.getFormerToken();
+		this.token = grant.getToken();
 		this.runtime.afterSession(this.onChange);
 	}
 

@@ -11,6 +11,7 @@ import io.clusterboot.Voter;
 import io.clusterboot.internal.health.WatchedWork;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.ownership.v1.OwnershipGrant;
 import io.clusterboot.internal.time.LeaseTimes;
 import io.clusterboot.internal.time.Pacing;
 import io.clusterboot.ownership.KeyClaim;
@@ -388,8 +389,9 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 		}
 
 		@Override
-		public void onGranted(Message.Grant grant) {
-			Grant granted = new Grant(grant.token(), grant.checkpoint().text(), grant.released());
+		public void onGranted(OwnershipGrant grant) {
+			Grant granted = new Grant(grant.getToken(), Checkpoint.of(grant.getCheckpoint()).text(),
+					grant.getReleased());
 			this.granted = granted;
 			SingletonClaim.this.tasks.execute(() -> begin(this, granted));
 		}

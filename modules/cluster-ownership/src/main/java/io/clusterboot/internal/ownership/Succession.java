@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <b>So the default is to wait until then.</b> The leader may grant earlier only if it
  * has a list of all processes that can be owners, and each of them is accounted for:
  * <ul>
- * <li>A {@link Message.Handover} is such a list if the votes prove that its term came
- * directly before this one. Its sender had ended that term, and had itself accounted for
- * all earlier owners.</li>
+ * <li>A {@link Handover} is such a list if the votes prove that its term came directly
+ * before this one. Its sender had ended that term, and had itself accounted for all
+ * earlier owners.</li>
  * <li>The members and the recently removed members are such a list if there is no other
  * group: one machine cannot be split. Without a quorum, nothing is promised for other
  * groups.</li>
@@ -45,7 +45,7 @@ final class Succession {
 
 	private KeyTerm term;
 
-	private final List<Message.Handover> handovers = new ArrayList<>();
+	private final List<Handover> handovers = new ArrayList<>();
 
 	private final Set<Long> reportedProcesses = new HashSet<>();
 
@@ -70,7 +70,7 @@ final class Succession {
 		this.term = term;
 	}
 
-	void onHandover(Message.Handover handover) {
+	void onHandover(Handover handover) {
 		if (!this.complete) {
 			this.handovers.add(handover);
 		}
@@ -88,7 +88,7 @@ final class Succession {
 	/** Whether the leader may grant. That remains true for the rest of its term. */
 	boolean mayGrant(long now) {
 		if (!this.complete) {
-			List<Message.Owner> unknown = unknownOwners(now);
+			List<Handover.Owner> unknown = unknownOwners(now);
 			this.complete = unknown != null && unknown.isEmpty() && hasCheckpoints(now);
 		}
 		return this.complete;
@@ -104,11 +104,11 @@ final class Succession {
 	 * The processes that may own keys of former terms and have not reported them; null if
 	 * any process may.
 	 */
-	@Nullable List<Message.Owner> unknownOwners(long now) {
+	@Nullable List<Handover.Owner> unknownOwners(long now) {
 		if (this.complete || now >= this.term.past().vacantSince() + this.lease.end() || areMembersAccountedFor(now)) {
 			return List.of();
 		}
-		for (Message.Handover handover : this.handovers) {
+		for (Handover handover : this.handovers) {
 			if (this.term.past().mandate().follows(handover.ballots())) {
 				return handover.owners()
 					.stream()

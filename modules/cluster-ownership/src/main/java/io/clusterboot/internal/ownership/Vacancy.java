@@ -8,8 +8,4 @@ package io.clusterboot.internal.ownership;
  * knows nothing earlier
  */
 public record Vacancy(long millis, boolean heldBefore) {
-
-	/** From a leader that keeps no record, and for singletons and shards. */
-	public static final Vacancy UNKNOWN = new Vacancy(0, false);
-
 }

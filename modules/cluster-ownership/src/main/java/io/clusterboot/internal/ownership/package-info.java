@@ -2,10 +2,10 @@
  * Gives each key, such as a singleton or a lock, to one process at a time. The leader
  * grants keys under leases, and an owner stops before its lease can end at the leader.
  * <p>
- * The rules are two state machines, and {@code Message} lists what they tell each other.
- * Each process has a {@code Session}, which claims keys and knows whether its lease is
- * valid. The leader has a {@code Coordinator}, which grants a key of which it knows no
- * owner only when its {@code Succession} allows it.
+ * The rules are two state machines, and {@code ownership.proto} lists what they tell each
+ * other. Each process has a {@code Session}, which claims keys and knows whether its
+ * lease is valid. The leader has a {@code Coordinator}, which grants a key of which it
+ * knows no owner only when its {@code Succession} allows it.
  * <p>
  * {@code OwnershipRuntime} and {@code CoordinatorRuntime} connect them with messages and
  * with the thread of the leases. Each claim has a {@code ClaimListener}: a

@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
+import com.google.protobuf.MessageLite;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.time.LeaseTimes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,7 +85,7 @@ class ClosedLockTests {
 		deliver();
 		assertThat(this.asker.outputs).singleElement()
 			.isInstanceOfSatisfying(SessionOutput.Waiting.class,
-					(waiting) -> assertThat(waiting.owner().token()).isEqualTo(this.waiter.token(next)));
+					(waiting) -> assertThat(waiting.owner().getToken()).isEqualTo(this.waiter.token(next)));
 	}
 
 	@Test
@@ -164,7 +166,7 @@ class ClosedLockTests {
 			else if (random.nextInt(process.outputs.isEmpty() ? 10 : 3) == 0) {
 				for (SessionOutput output : process.outputs) {
 					if (output instanceof SessionOutput.Waiting waiting) {
-						assertThat(waiting.owner().token()).isGreaterThan(attempt.closedBefore());
+						assertThat(waiting.owner().getToken()).isGreaterThan(attempt.closedBefore());
 						refusals++;
 					}
 				}
@@ -191,7 +193,7 @@ class ClosedLockTests {
 		return this.processes.all.values().stream().mapToInt((process) -> process.sent).sum();
 	}
 
-	private void delay(Predicate<Message> condition) {
+	private void delay(Predicate<MessageLite> condition) {
 		this.processes.carrier = (message, receiver) -> {
 			if (condition.test(message)) {
 				this.delayed.add(() -> receiver.accept(message));
@@ -209,8 +211,8 @@ class ClosedLockTests {
 		}
 	}
 
-	private static boolean isReportOf(int process, Message message) {
-		return message instanceof Message.Report report && report.process() == process;
+	private static boolean isReportOf(int process, MessageLite message) {
+		return message instanceof OwnershipReport report && report.getProcess() == process;
 	}
 
 	private record Attempt(long claim, long closedBefore) {

@@ -3,6 +3,8 @@ package io.clusterboot.internal.ownership;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
+import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import io.clusterboot.internal.time.LeaseTimes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +39,7 @@ class LateLeaderTests {
 		long job = owner.claim(ClaimKind.SINGLETON, "job");
 		List<Runnable> late = new ArrayList<>();
 		processes.carrier = (message, receiver) -> {
-			if (message instanceof Message.Answer) {
+			if (message instanceof OwnershipAnswer) {
 				late.add(() -> receiver.accept(message));
 			}
 			else {
@@ -81,7 +83,7 @@ class LateLeaderTests {
 		late.claim(ClaimKind.LOCK, "first");
 		late.claim(ClaimKind.LOCK, "second");
 		processes.pass(LeaseTimes.RENEWAL_MS);
-		assertThat(processes.get(1).coordinator.owners(processes.now)).extracting(Message.KeyState::key)
+		assertThat(processes.get(1).coordinator.owners(processes.now)).extracting(OwnershipKey::getKey)
 			.contains("second");
 	}
 

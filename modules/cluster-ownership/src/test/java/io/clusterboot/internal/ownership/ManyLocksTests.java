@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.google.protobuf.MessageLite;
-import io.clusterboot.internal.messaging.EncodedPayload;
+import io.clusterboot.internal.ownership.v1.OwnershipKey;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.time.LeaseTimes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class ManyLocksTests {
 
 	private static final Capacity SMALL = new Capacity(1024);
 
-	private final List<Message> messages = new ArrayList<>();
+	private final List<MessageLite> messages = new ArrayList<>();
 
 	@Test
 	@Tag("slow")
@@ -39,7 +40,8 @@ class ManyLocksTests {
 		processes.exchange();
 		this.messages.clear();
 		processes.pass(5000);
-		assertThat(this.messages).isNotEmpty().allSatisfy((message) -> assertThat(size(message)).isLessThan(80));
+		assertThat(this.messages).isNotEmpty()
+			.allSatisfy((message) -> assertThat(message.getSerializedSize()).isLessThan(80));
 		processes.lead(3);
 		long rival = processes.get(1).claim(ClaimKind.LOCK, prefix + 19_999);
 		processes.pass(2 * LeaseTimes.PLAIN.end());
@@ -53,8 +55,8 @@ class ManyLocksTests {
 		Processes processes = new Processes(3, false, SMALL);
 		hold(processes.get(2), 100);
 		processes.carrier = (message, receiver) -> {
-			if (!(message instanceof Message.Report report
-					&& report.claims().stream().anyMatch((claim) -> claim.number() == 100))) {
+			if (!(message instanceof OwnershipReport report
+					&& report.getClaimsList().stream().anyMatch((claim) -> claim.getNumber() == 100))) {
 				receiver.accept(message);
 			}
 			else {
@@ -80,8 +82,8 @@ class ManyLocksTests {
 		hold(processes.get(2), 100);
 		processes.pass(2000);
 		processes.deliver();
-		assertThat(this.messages).filteredOn(Message.Report.class::isInstance)
-			.flatMap((report) -> ((Message.Report) report).claims())
+		assertThat(this.messages).filteredOn(OwnershipReport.class::isInstance)
+			.flatMap((report) -> ((OwnershipReport) report).getClaimsList())
 			.hasSize(100);
 		assertThat(processes.get(2).outputs).hasSize(100);
 	}
@@ -103,7 +105,7 @@ class ManyLocksTests {
 		Random random = new Random(seed);
 		TreeMap<Long, List<Runnable>> delayed = new TreeMap<>();
 		processes.carrier = (message, receiver) -> {
-			assertThat(size(message)).isLessThanOrEqualTo(SMALL.maxPayloadBytes());
+			assertThat(message.getSerializedSize()).isLessThanOrEqualTo(SMALL.maxPayloadBytes());
 			for (int copies = (random.nextInt(10) + 6) / 7; copies > 0; copies--) {
 				long delay = random.nextInt((random.nextInt(50) == 0) ? 12_000 : 40);
 				delayed.computeIfAbsent(processes.now + delay, (time) -> new ArrayList<>())
@@ -140,13 +142,13 @@ class ManyLocksTests {
 			.stream()
 			.flatMap((process) -> Stream.ofNullable(process.coordinator.owners(processes.now)))
 			.flatMap(List::stream)
-			.map(Message.KeyState::key)).containsExactlyInAnyOrderElementsOf(holders.owners.keySet());
+			.map(OwnershipKey::getKey)).containsExactlyInAnyOrderElementsOf(holders.owners.keySet());
 	}
 
 	private Processes recorded(Capacity capacity) {
 		Processes processes = new Processes(3, false, capacity);
 		processes.carrier = (message, receiver) -> {
-			assertThat(size(message)).isLessThanOrEqualTo(capacity.maxPayloadBytes());
+			assertThat(message.getSerializedSize()).isLessThanOrEqualTo(capacity.maxPayloadBytes());
 			this.messages.add(message);
 			receiver.accept(message);
 		};
@@ -160,12 +162,6 @@ class ManyLocksTests {
 			process.claim(ClaimKind.LOCK, "lock-" + held++);
 		}
 		return held;
-	}
-
-	private static int size(Message message) {
-		Object wire = MessageConverter.toWire(message);
-		return (wire instanceof EncodedPayload encoded) ? encoded.bytes().length
-				: ((MessageLite) wire).getSerializedSize();
 	}
 
 	private record Claim(int process, long number) {

@@ -41,7 +41,7 @@ class OutboxTests {
 
 	/** A further message arrives while each one is sent. */
 	private void onSent(OwnershipRegistration message) {
-		this.sent.add(MessageConverter.fromWire(message).registration());
+		this.sent.add(message.getRegistration());
 		if (this.sent.size() < 1000) {
 			add(this.sent.size());
 			this.outbox.flush();
@@ -49,7 +49,7 @@ class OutboxTests {
 	}
 
 	private void add(long number) {
-		this.outbox.add(Processes.node(1), new Message.Registration(number, true));
+		this.outbox.add(Processes.node(1), OwnershipRegistration.newBuilder().setRegistration(number).build());
 	}
 
 }

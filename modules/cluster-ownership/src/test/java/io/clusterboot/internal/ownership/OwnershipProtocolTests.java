@@ -11,6 +11,11 @@ import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.election.KeyTerm;
+import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
+import io.clusterboot.internal.ownership.v1.OwnershipGrant;
+import io.clusterboot.internal.ownership.v1.OwnershipPosition;
+import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.time.LeaseTimes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -166,7 +171,7 @@ class OwnershipProtocolTests {
 		this.processes.lead(3);
 		grant.run();
 		assertThat(this.processes.get(2).outputs).contains(new SessionOutput.Granted(late,
-				this.processes.get(2).token(late), Checkpoint.NONE, true, Vacancy.UNKNOWN, 0));
+				this.processes.get(2).token(late), Checkpoint.NONE, true, new Vacancy(0, false), 0));
 		assertThat(this.processes.get(2).token(late)).isGreaterThan(2L << 20);
 	}
 
@@ -205,10 +210,19 @@ class OwnershipProtocolTests {
 		Processes.Process process = this.processes.get(3);
 		long second = process.claim(SINGLETON, "job");
 		long now = this.processes.now;
-		Message.Grant grant = new Message.Grant(second, 9L << 20, Checkpoint.NONE, true, Vacancy.UNKNOWN);
-		process.session.onRegistration(Processes.node(2), new Message.Registration(8L << 20, true), now);
-		process.session.onAnswer(Processes.node(2), new Message.Answer(8L << 20, 1, now, 9L << 20, List.of(grant),
-				List.of(), List.of(), List.of(), List.of(), new Message.Position(1, 1, true, 1), 1), now);
+		OwnershipGrant.Builder grant = OwnershipGrant.newBuilder().setNumber(second).setToken(9L << 20);
+		process.session.onRegistration(Processes.node(2),
+				OwnershipRegistration.newBuilder().setRegistration(8L << 20).build(), now);
+		process.session.onAnswer(Processes.node(2),
+				OwnershipAnswer.newBuilder()
+					.setRegistration(8L << 20)
+					.setNumber(1)
+					.setSentAt(now)
+					.setHighest(9L << 20)
+					.addGrants(grant)
+					.setPosition(OwnershipPosition.newBuilder().setSent(1).setReceived(1).setWhole(true))
+					.build(),
+				now);
 		assertThat(process.token(second)).isPositive();
 		this.processes.pass(LeaseTimes.VALIDITY_MS);
 		assertThat(process.hasLost(second)).isTrue();
@@ -279,17 +293,16 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
-	void aProcessThatJoinsAgainReportsThatItsNodeHasForgottenTheMembers() {
-		List<Message.Report> reports = new ArrayList<>();
+	void aProcessThatJoinsAgainStillReportsSinceWhenItRuns() {
+		List<OwnershipReport> reports = new ArrayList<>();
 		Session session = new Session(1, () -> 0, Capacity.DEFAULT, 1,
-				(to, report) -> reports.add((Message.Report) report),
+				(to, report) -> reports.add((OwnershipReport) report),
 				(claim) -> SessionOutput.recorder(claim, new ArrayList<>()));
 		session.claim(SINGLETON, "job", 1000);
 		session.onState(memberWith(1), 2000);
 		session.onState(memberWith(2), 50_000);
 		session.tick(60_000);
-		assertThat(reports).extracting(Message.Report::runningFor).containsExactly(2000L, 60_000L);
-		assertThat(reports).extracting(Message.Report::remembersFor).containsExactly(2000L, 10_000L);
+		assertThat(reports).extracting(OwnershipReport::getRunningFor).containsExactly(2000L, 60_000L);
 	}
 
 	@Test
@@ -586,7 +599,7 @@ class OwnershipProtocolTests {
 		assertThat(this.processes.get(3).outputs).singleElement()
 			.isInstanceOfSatisfying(SessionOutput.Waiting.class, (waiting) -> {
 				assertThat(waiting.claim()).isEqualTo(second);
-				assertThat(waiting.owner().owner()).isEqualTo(Processes.node(2).address());
+				assertThat(Key.memberOf(waiting.owner())).isEqualTo(Processes.node(2).address());
 			});
 	}
 

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
+import com.google.protobuf.MessageLite;
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Evidence;
@@ -22,6 +23,10 @@ import io.clusterboot.Unreachability;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.election.Mandate;
+import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
+import io.clusterboot.internal.ownership.v1.OwnershipHandover;
+import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 
 /**
  * Processes that exchange messages without delay, under a clock that the test moves. Node
@@ -65,7 +70,7 @@ final class Processes {
 	/**
 	 * Passes each message on to its receiver, or changes, delays, repeats or drops it.
 	 */
-	BiConsumer<Message, Consumer<Message>> carrier = (message, receiver) -> receiver.accept(message);
+	BiConsumer<MessageLite, Consumer<MessageLite>> carrier = (message, receiver) -> receiver.accept(message);
 
 	private boolean holds;
 
@@ -280,11 +285,11 @@ final class Processes {
 		}
 	}
 
-	private void send(int from, NodeId to, Message message) {
+	private void send(int from, NodeId to, MessageLite message) {
 		this.carrier.accept(message, (carried) -> enqueue(from, to, carried));
 	}
 
-	private void enqueue(int from, NodeId to, Message message) {
+	private void enqueue(int from, NodeId to, MessageLite message) {
 		Runnable arrival = () -> {
 			int number = to.address().port();
 			Process target = this.all.get(number);
@@ -322,17 +327,17 @@ final class Processes {
 			}, this.tokensUsed::add, Processes.this.capacity, Processes.this.factor);
 		}
 
-		private void receive(NodeId from, Message message) {
-			if (message instanceof Message.Report report) {
+		private void receive(NodeId from, MessageLite message) {
+			if (message instanceof OwnershipReport report) {
 				this.coordinator.onReport(from, report, Processes.this.now);
 			}
-			else if (message instanceof Message.Registration registration) {
+			else if (message instanceof OwnershipRegistration registration) {
 				this.session.onRegistration(from, registration, Processes.this.now);
 			}
-			else if (message instanceof Message.Handover handover) {
+			else if (message instanceof OwnershipHandover handover) {
 				this.coordinator.onHandover(handover, Processes.this.now);
 			}
-			else if (message instanceof Message.Answer answer) {
+			else if (message instanceof OwnershipAnswer answer) {
 				this.session.onAnswer(from, answer, Processes.this.now);
 			}
 		}

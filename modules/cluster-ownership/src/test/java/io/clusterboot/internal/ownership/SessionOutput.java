@@ -2,6 +2,9 @@ package io.clusterboot.internal.ownership;
 
 import java.util.List;
 
+import io.clusterboot.internal.ownership.v1.OwnershipGrant;
+import io.clusterboot.internal.ownership.v1.OwnershipKey;
+
 /** One call of a {@link ClaimListener}, as a value that a test can compare. */
 interface SessionOutput {
 
@@ -10,13 +13,14 @@ interface SessionOutput {
 		return new ClaimListener() {
 
 			@Override
-			public void onGranted(Message.Grant grant) {
-				outputs.add(new Granted(claim, grant.token(), grant.checkpoint(), grant.released(), grant.vacancy(),
-						grant.formerToken()));
+			public void onGranted(OwnershipGrant grant) {
+				outputs
+					.add(new Granted(claim, grant.getToken(), Checkpoint.of(grant.getCheckpoint()), grant.getReleased(),
+							new Vacancy(grant.getVacantFor(), grant.getHeldBefore()), grant.getFormerToken()));
 			}
 
 			@Override
-			public void onWaiting(Message.KeyState owner) {
+			public void onWaiting(OwnershipKey owner) {
 				outputs.add(new Waiting(claim, owner));
 			}
 
@@ -42,7 +46,7 @@ interface SessionOutput {
 			long formerToken) implements SessionOutput {
 	}
 
-	record Waiting(long claim, Message.KeyState owner) implements SessionOutput {
+	record Waiting(long claim, OwnershipKey owner) implements SessionOutput {
 	}
 
 	record Recalled(long claim) implements SessionOutput {

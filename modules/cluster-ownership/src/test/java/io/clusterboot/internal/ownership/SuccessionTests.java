@@ -65,7 +65,7 @@ class SuccessionTests {
 			-60000       | SEVERAL   | NONE         | SILENT      | 7650
 			0            | SEVERAL   | NO_OWNERS    | SILENT      | 7650
 			""")
-	void grantsAt(long vacantSince, Machines machines, Handover handover, Other other, long expected) {
+	void grantsAt(long vacantSince, Machines machines, Received handover, Other other, long expected) {
 		Succession succession = succession(vacantSince, machines, handover, other);
 		long grantsAt = LongStream.rangeClosed(0, 10_000).filter(succession::mayGrant).findFirst().orElse(-1);
 		assertThat(grantsAt).isEqualTo(expected);
@@ -73,7 +73,7 @@ class SuccessionTests {
 
 	@Test
 	void theMembersAreNoListWhileOneOfThemKnowsOfAFormerOwner() {
-		Succession succession = succession(0, Machines.ONE, Handover.NONE, Other.REPORTED);
+		Succession succession = succession(0, Machines.ONE, Received.NONE, Other.REPORTED);
 		succession.onReport(2, OTHER, 4000);
 		assertThat(succession.mayGrant(3999)).isFalse();
 		assertThat(succession.mayGrant(4000)).isTrue();
@@ -81,21 +81,21 @@ class SuccessionTests {
 
 	@Test
 	void passesOnTheOwnersThatAreNotAccountedFor() {
-		assertThat(succession(0, Machines.SEVERAL, Handover.NODE_2_OWNS, Other.UNREACHABLE).unknownOwners(100))
-			.containsExactly(new Message.Owner(2, OTHER));
-		assertThat(succession(0, Machines.SEVERAL, Handover.NONE, Other.REPORTED).unknownOwners(100)).isNull();
+		assertThat(succession(0, Machines.SEVERAL, Received.NODE_2_OWNS, Other.UNREACHABLE).unknownOwners(100))
+			.containsExactly(new Handover.Owner(2, OTHER));
+		assertThat(succession(0, Machines.SEVERAL, Received.NONE, Other.REPORTED).unknownOwners(100)).isNull();
 	}
 
-	private static Succession succession(long vacantSince, Machines machines, Handover handover, Other other) {
+	private static Succession succession(long vacantSince, Machines machines, Received handover, Other other) {
 		ProcessWatch watch = new ProcessWatch(new LeaseTimes(1));
 		watch.onState(state(Other.SILENT), 0);
 		watch.onState(state(other), 0);
 		KeyTerm.Past past = new KeyTerm.Past(vacantSince, Mandate.ofToken(TERM), machines == Machines.ONE, false);
 		Succession succession = new Succession(new KeyTerm(1, 0, Long.MAX_VALUE, 0, Long.MAX_VALUE, past,
 				machines != Machines.SEVERAL, KeyTerm.Stretch.NONE), watch, new LeaseTimes(1));
-		if (handover != Handover.NONE) {
-			succession.onHandover(new Message.Handover(List.of(TERM - ((handover == Handover.EARLIER_TERM) ? 2 : 1)),
-					(handover == Handover.NODE_2_OWNS) ? List.of(new Message.Owner(2, OTHER)) : List.of()));
+		if (handover != Received.NONE) {
+			succession.onHandover(new Handover(List.of(TERM - ((handover == Received.EARLIER_TERM) ? 2 : 1)),
+					(handover == Received.NODE_2_OWNS) ? List.of(new Handover.Owner(2, OTHER)) : List.of()));
 		}
 		succession.onReport(1, LEADER, 0);
 		if (other == Other.REPORTED || other == Other.REPLACED) {
@@ -125,7 +125,7 @@ class SuccessionTests {
 
 	}
 
-	enum Handover {
+	enum Received {
 
 		NONE, NO_OWNERS, NODE_2_OWNS, EARLIER_TERM
 

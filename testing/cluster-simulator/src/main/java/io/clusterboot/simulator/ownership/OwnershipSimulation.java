@@ -7,11 +7,11 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
+import com.google.protobuf.MessageLite;
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.health.KeyDelay;
-import io.clusterboot.internal.ownership.Message;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import io.clusterboot.simulator.cluster.SimulatedStore;
@@ -220,7 +220,7 @@ public final class OwnershipSimulation implements SimulationListener {
 		}
 	}
 
-	void send(SimulatedProcess from, NodeId to, Message message) {
+	void send(SimulatedProcess from, NodeId to, MessageLite message) {
 		switch (this.steady ? -1 : this.random.nextInt(100)) {
 			case 0 -> {
 			}
@@ -233,7 +233,7 @@ public final class OwnershipSimulation implements SimulationListener {
 		}
 	}
 
-	private void transmit(SimulatedProcess from, NodeId to, Message message, long delay) {
+	private void transmit(SimulatedProcess from, NodeId to, MessageLite message, long delay) {
 		NodeId sender = from.node().id();
 		SimulatedNode target = this.cluster.node(SimulatedCluster.indexOf(to.address()));
 		from.node().transfer(() -> this.cluster.at(this.cluster.now() + delay, () -> {

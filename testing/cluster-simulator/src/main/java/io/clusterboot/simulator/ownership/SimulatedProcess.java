@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
+import com.google.protobuf.MessageLite;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.election.KeyTerm;
@@ -15,9 +16,13 @@ import io.clusterboot.internal.ownership.Capacity;
 import io.clusterboot.internal.ownership.ClaimKind;
 import io.clusterboot.internal.ownership.ClaimListener;
 import io.clusterboot.internal.ownership.Coordinator;
-import io.clusterboot.internal.ownership.Message;
 import io.clusterboot.internal.ownership.ProcessWatch;
 import io.clusterboot.internal.ownership.Session;
+import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
+import io.clusterboot.internal.ownership.v1.OwnershipGrant;
+import io.clusterboot.internal.ownership.v1.OwnershipHandover;
+import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import org.jspecify.annotations.Nullable;
 
@@ -187,19 +192,19 @@ final class SimulatedProcess {
 		}
 	}
 
-	void receive(NodeId from, Message message) {
+	void receive(NodeId from, MessageLite message) {
 		input(() -> {
 			long now = this.node.monotonicTime();
-			if (message instanceof Message.Report report) {
+			if (message instanceof OwnershipReport report) {
 				this.coordinator.onReport(from, report, now);
 			}
-			else if (message instanceof Message.Registration registration) {
+			else if (message instanceof OwnershipRegistration registration) {
 				this.session.onRegistration(from, registration, now);
 			}
-			else if (message instanceof Message.Handover handover) {
+			else if (message instanceof OwnershipHandover handover) {
 				this.coordinator.onHandover(handover, now);
 			}
-			else if (message instanceof Message.Answer answer) {
+			else if (message instanceof OwnershipAnswer answer) {
 				this.session.onAnswer(from, answer, now);
 			}
 		});
@@ -234,7 +239,7 @@ final class SimulatedProcess {
 		return new ClaimListener() {
 
 			@Override
-			public void onGranted(Message.Grant grant) {
+			public void onGranted(OwnershipGrant grant) {
 				SimulatedProcess.this.onGranted(grant);
 			}
 
@@ -264,19 +269,19 @@ final class SimulatedProcess {
 		after(this.random.nextInt(MAX_STOP_MS), () -> end(claim));
 	}
 
-	private void onGranted(Message.Grant granted) {
-		Work work = this.works.get(granted.number());
+	private void onGranted(OwnershipGrant granted) {
+		Work work = this.works.get(granted.getNumber());
 		if (work == null) {
 			throw new IllegalStateException("A grant for an unknown claim");
 		}
-		work.token = granted.token();
-		this.simulation.onGranted(this, work.key, granted.token());
+		work.token = granted.getToken();
+		this.simulation.onGranted(this, work.key, granted.getToken());
 		if (work.kind == ClaimKind.LOCK) {
-			after(this.random.nextInt(MAX_LOCK_MS), () -> end(granted.number()));
+			after(this.random.nextInt(MAX_LOCK_MS), () -> end(granted.getNumber()));
 			return;
 		}
 		if (this.random.nextBoolean()) {
-			this.session.record(granted.number(), String.valueOf(granted.token()), this.node.monotonicTime());
+			this.session.record(granted.getNumber(), String.valueOf(granted.getToken()), this.node.monotonicTime());
 		}
 		if (this.simulation.isSteady()) {
 			return;
@@ -287,7 +292,7 @@ final class SimulatedProcess {
 				this.simulation.move(work.key, null);
 			}
 			else {
-				end(granted.number());
+				end(granted.getNumber());
 			}
 		});
 	}
@@ -334,7 +339,7 @@ final class SimulatedProcess {
 		}
 	}
 
-	private void send(NodeId to, Message message) {
+	private void send(NodeId to, MessageLite message) {
 		this.simulation.send(this, to, message);
 	}
 

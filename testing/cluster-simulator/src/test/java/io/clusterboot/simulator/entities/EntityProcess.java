@@ -21,6 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.clusterboot.ClusterState;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.entities.EntityIds;
 import io.clusterboot.internal.entities.protocol.Call;
@@ -41,9 +42,9 @@ import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
 import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.entities.protocol.Turn;
-import io.clusterboot.internal.ownership.Message;
 import io.clusterboot.internal.ownership.ProcessWatch;
 import io.clusterboot.internal.ownership.ShardClaim;
+import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import io.clusterboot.internal.time.Timing;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.ownership.OwnedKey;
@@ -415,9 +416,10 @@ final class EntityProcess implements Placement.Output, RangeGate.Output, RunSche
 		}
 		this.simulation.sendUnreliably(this.node, state.leader(), (leader) -> {
 			List<OwnedKey> keys = Objects
-				.requireNonNullElse(leader.locks.coordinator.owners(leader.now()), List.<Message.KeyState>of())
+				.requireNonNullElse(leader.locks.coordinator.owners(leader.now()), List.<OwnershipKey>of())
 				.stream()
-				.map((key) -> new OwnedKey(key.key(), true, key.owner(), key.token(), Instant.EPOCH))
+				.map((key) -> new OwnedKey(key.getKey(), true, new NodeAddress(key.getHost(), key.getPort()),
+						key.getToken(), Instant.EPOCH))
 				.toList();
 			this.simulation.sendUnreliably(leader.node, state.self(), (self) -> answer.accept(keys));
 		});

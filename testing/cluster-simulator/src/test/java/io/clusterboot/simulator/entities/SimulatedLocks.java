@@ -3,14 +3,19 @@ package io.clusterboot.simulator.entities;
 import java.util.HashMap;
 import java.util.Map;
 
+import com.google.protobuf.MessageLite;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.protocol.ShardLock;
 import io.clusterboot.internal.ownership.Capacity;
 import io.clusterboot.internal.ownership.ClaimKind;
 import io.clusterboot.internal.ownership.ClaimListener;
 import io.clusterboot.internal.ownership.Coordinator;
-import io.clusterboot.internal.ownership.Message;
 import io.clusterboot.internal.ownership.Session;
+import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
+import io.clusterboot.internal.ownership.v1.OwnershipGrant;
+import io.clusterboot.internal.ownership.v1.OwnershipHandover;
+import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
 
 /** The session and the coordinator of a process. */
 final class SimulatedLocks {
@@ -48,23 +53,23 @@ final class SimulatedLocks {
 		return this.claims.values().stream().anyMatch((lock) -> lock.token == token && lock.isHeld());
 	}
 
-	private void send(NodeId to, Message message) {
+	private void send(NodeId to, MessageLite message) {
 		NodeId self = this.process.node.id();
 		this.process.simulation.sendUnreliably(this.process.node, to, (target) -> target.locks.receive(self, message));
 	}
 
-	private void receive(NodeId from, Message message) {
-		if (message instanceof Message.Report report) {
+	private void receive(NodeId from, MessageLite message) {
+		if (message instanceof OwnershipReport report) {
 			this.coordinator.onReport(from, report, this.process.now());
 		}
-		else if (message instanceof Message.Answer answer) {
+		else if (message instanceof OwnershipAnswer answer) {
 			this.session.onAnswer(from, answer, this.process.now());
 		}
-		else if (message instanceof Message.Registration registration) {
+		else if (message instanceof OwnershipRegistration registration) {
 			this.session.onRegistration(from, registration, this.process.now());
 		}
 		else if (!this.process.simulation.losesHandovers) {
-			this.coordinator.onHandover((Message.Handover) message, this.process.now());
+			this.coordinator.onHandover((OwnershipHandover) message, this.process.now());
 		}
 	}
 
@@ -83,9 +88,9 @@ final class SimulatedLocks {
 		}
 
 		@Override
-		public void onGranted(Message.Grant grant) {
-			this.token = grant.token();
-			this.formerToken = SimulatedLocks.this.process.simulation.namesFormerHolders ? grant.formerToken() : 0;
+		public void onGranted(OwnershipGrant grant) {
+			this.token = grant.getToken();
+			this.formerToken = SimulatedLocks.this.process.simulation.namesFormerHolders ? grant.getFormerToken() : 0;
 			SimulatedLocks.this.process.wake();
 		}
 
