@@ -31,8 +31,6 @@ import org.springframework.core.env.StandardEnvironment;
  */
 final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
 
-	static final String PROPERTY_SOURCE_NAME = "clusterIsolatedTest";
-
 	private static final Map<String, Object> PROPERTIES = Map.of("clusterboot.host", "127.0.0.1", "clusterboot.port", 0,
 			"clusterboot.bind-port", "${clusterboot.port}", "clusterboot.seed-nodes", "", "clusterboot.min-members", 1,
 			"clusterboot.contact-points.enabled", false);
@@ -53,7 +51,8 @@ final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProce
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		if (ApplicationLaunch.isTest()) {
 			Map<String, Object> properties = new ConcurrentHashMap<>(PROPERTIES);
-			environment.getPropertySources().addLast(new MapPropertySource(PROPERTY_SOURCE_NAME, properties));
+			environment.getPropertySources()
+				.addLast(new MapPropertySource(ApplicationLaunch.TEST_PROPERTY_SOURCE, properties));
 			application.addInitializers((context) -> removeWitness(environment, properties));
 			application.addInitializers((context) -> replaceMissingSecret(environment, properties));
 			// Dynamic properties and those of @PropertySource exist only then
@@ -115,7 +114,7 @@ final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProce
 	private static Stream<SourcedProperty> find(String letters, ConfigurableEnvironment environment) {
 		return SourcedProperty.findAll("clusterboot", environment)
 			.stream()
-			.filter((property) -> LegacyProperties.letters(property.name()).startsWith(letters));
+			.filter((property) -> property.letters().startsWith(letters));
 	}
 
 	/**
@@ -125,7 +124,7 @@ final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProce
 	private static void replaceMissingSecret(ConfigurableEnvironment environment, Map<String, Object> properties) {
 		boolean missing = SourcedProperty.findAll("clusterboot", environment)
 			.stream()
-			.filter((property) -> LegacyProperties.letters(property.name()).matches("security.*secret.*"))
+			.filter((property) -> property.letters().matches("security.*secret.*"))
 			.anyMatch((property) -> environment.resolvePlaceholders(property.value().toString()).contains("${"));
 		if (missing) {
 			properties.put(ConfiguredSecrets.SECRET, TestSecret.VALUE);

@@ -32,7 +32,7 @@ class SecretSanitizingConfiguration {
 
 	/** The name finds a secret that another property source overrides. */
 	private static boolean isSecret(SanitizableData data, List<String> secrets) {
-		return LegacyProperties.letters(data.getKey()).matches("clusterbootsecurity.*secret.*")
+		return data.getKey().replaceAll("\\P{Alnum}", "").matches("(?i)clusterbootsecurity.*secret.*")
 				|| secrets.stream().anyMatch((secret) -> String.valueOf(data.getValue()).contains(secret));
 	}
 

@@ -2,6 +2,8 @@ package io.clusterboot.spring.autoconfigure;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +22,11 @@ import org.springframework.core.env.PropertySource;
  * A property as it is set in one property source.
  *
  * @param source the name of the property source
- * @param name the name below the prefix, such as {@code seed-nodes[0]}. For an
- * environment variable it is in lower case, with a dot for each underscore
+ * @param name the name, with its prefix
  * @param value the value, with its placeholders
  * @param origin where it is set
  */
-record SourcedProperty(String source, String name, Object value, @Nullable Origin origin) {
+record SourcedProperty(String source, ConfigurationPropertyName name, Object value, @Nullable Origin origin) {
 
 	/** Finds the properties below a prefix, those with the highest precedence first. */
 	static List<SourcedProperty> findAll(String prefix, Environment environment) {
@@ -38,7 +39,7 @@ record SourcedProperty(String source, String name, Object value, @Nullable Origi
 					ConfigurationProperty property = parent.isAncestorOf(name) ? source.getConfigurationProperty(name)
 							: null;
 					if (property != null) {
-						found.add(new SourcedProperty(underlying.getName(), withoutPrefix(name), property.getValue(),
+						found.add(new SourcedProperty(underlying.getName(), name, property.getValue(),
 								property.getOrigin()));
 					}
 				}
@@ -47,20 +48,19 @@ record SourcedProperty(String source, String name, Object value, @Nullable Origi
 		return found;
 	}
 
-	/** Keeps the spelling, which counts in the keys of maps. */
-	private static String withoutPrefix(ConfigurationPropertyName name) {
-		StringBuilder text = new StringBuilder();
-		for (int i = 1; i < name.getNumberOfElements(); i++) {
-			String element = name.getElement(i, Form.ORIGINAL);
-			boolean indexed = name.chop(i + 1).isLastElementIndexed();
-			text.append(indexed ? "[" + element + "]" : ((i > 1) ? "." : "") + element);
-		}
-		return text.toString();
+	/**
+	 * Returns the name below the prefix in the same form for each spelling, such as
+	 * {@code seednodes0}.
+	 */
+	String letters() {
+		return IntStream.range(1, this.name.getNumberOfElements())
+			.mapToObj((index) -> this.name.getElement(index, Form.UNIFORM))
+			.collect(Collectors.joining());
 	}
 
-	/** Returns the name as the user has written it, such as {@code CLUSTER_PORT}. */
+	/** Returns the name as the user has written it, such as {@code CLUSTERBOOT_PORT}. */
 	String writtenName() {
-		return (this.origin instanceof PropertySourceOrigin written) ? written.getPropertyName() : this.name;
+		return (this.origin instanceof PropertySourceOrigin written) ? written.getPropertyName() : this.name.toString();
 	}
 
 }

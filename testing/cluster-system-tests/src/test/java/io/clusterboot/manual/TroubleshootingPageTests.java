@@ -39,9 +39,7 @@ class TroubleshootingPageTests {
 		Set<String> ids = new TreeSet<>();
 		for (String source : sources()) {
 			ENGINE_NOTICE.matcher(source).results().forEach((id) -> ids.add("membership." + id.group(1)));
-			if (!source.contains(" LegacyProperties(")) {
-				Pattern.compile("\"(" + ID + ")\"").matcher(source).results().forEach((id) -> ids.add(id.group(1)));
-			}
+			Pattern.compile("\"(" + ID + ")\"").matcher(source).results().forEach((id) -> ids.add(id.group(1)));
 		}
 		assertThat(
 				Pattern.compile("\\[(" + ID + ")]").matcher(Files.readString(PAGE)).results().map((id) -> id.group(1)))

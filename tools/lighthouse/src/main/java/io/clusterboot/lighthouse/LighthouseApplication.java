@@ -1,25 +1,32 @@
 package io.clusterboot.lighthouse;
 
+import java.util.List;
+
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.spring.autoconfigure.ClusterProperties;
+import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;
 
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.context.annotation.PropertySource;
 
 /**
  * An application that is only a seed node: other nodes join the cluster through its fixed
  * address. It starts a web server only if {@code server.port} is set.
  */
 @SpringBootApplication
-@PropertySource(name = "clusterLighthouseDefaults", value = "classpath:lighthouse.properties")
 public class LighthouseApplication {
 
 	public static void main(String[] args) {
 		SpringApplication.run(LighthouseApplication.class, args);
+	}
+
+	@Bean
+	ClusterSettingsCustomizer defaultRole(ClusterProperties properties) {
+		return (settings) -> settings.roles(properties.roles().isEmpty() ? List.of("lighthouse") : properties.roles());
 	}
 
 	/** A lighthouse runs no code that could publish an event or an eviction. */

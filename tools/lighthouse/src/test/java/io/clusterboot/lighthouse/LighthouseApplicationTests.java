@@ -5,6 +5,7 @@ import java.util.Map;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
+import io.clusterboot.InvalidSettingException;
 import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -57,13 +59,10 @@ class LighthouseApplicationTests {
 	}
 
 	@Test
-	void acceptsTheDeprecatedPrefix() {
-		try (ConfigurableApplicationContext context = SpringApplication.run(LighthouseApplication.class,
-				"--cluster.seed-nodes=", "--cluster.name=shop")) {
-			ClusterState state = awaitAgreement(context);
-			assertThat(state.name()).isEqualTo("shop");
-			assertThat(state.selfMember().orElseThrow().roles()).containsExactly("lighthouse");
-		}
+	void refusesSeedNodesWithAnotherPrefix() {
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> SpringApplication.run(LighthouseApplication.class, "--cluster.seed-nodes=").close())
+			.withMessageContaining("Rename the prefix");
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure.diagnostics;
 
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ClusterReadinessProperties;
 import io.clusterboot.spring.autoconfigure.ClusterShutdownProperties;
@@ -50,6 +52,7 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
@@ -74,6 +77,8 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	private static final List<Class<?>> PROPERTIES = List.of(ClusterProperties.class, ClusterShutdownProperties.class,
 			ClusterTimeoutProperties.class, ClusterRouterProperties.class, OtherProperties.class);
 
+	private static final Pattern SEED_NODES_WITH_WRONG_PREFIX = Pattern.compile("cluster\\.seed[-.]?nodes(\\[.*)?");
+
 	private static final Pattern WORD_START = Pattern.compile("-(.)");
 
 	private static final Pattern WITHOUT_UNIT = Pattern.compile("0*[1-9][0-9]*");
@@ -89,6 +94,7 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
+		checkPrefix();
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
 			if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource variables) {
 				Stream.of(variables.getPropertyNames())
@@ -104,6 +110,28 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 		// Spring Boot would report the values of the items after a gap
 		list(ACCEPTED_SECRETS);
 		this.nearMisses.check(list("clusterboot.seed-nodes"), list("clusterboot.roles"));
+	}
+
+	/**
+	 * The prefix {@code cluster} alone is no evidence, as platforms set variables such as
+	 * {@code CLUSTER_NAME}.
+	 */
+	private void checkPrefix() {
+		List<ConfigurationPropertyName> names = new ArrayList<>();
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
+			if (source instanceof IterableConfigurationPropertySource properties
+					&& !PropertySource.named(ApplicationLaunch.TEST_PROPERTY_SOURCE)
+						.equals(source.getUnderlyingSource())) {
+				properties.forEach(names::add);
+			}
+		}
+		if (names.stream().noneMatch(PREFIX::isAncestorOf)
+				&& names.stream().map(Object::toString).anyMatch(SEED_NODES_WITH_WRONG_PREFIX.asMatchPredicate())) {
+			throw new InvalidSettingException("cluster.seed-nodes",
+					"has no effect, so each replica would be a cluster of its own. Rename the prefix of all "
+							+ "properties of Cluster Boot to clusterboot, or CLUSTERBOOT_ in environment variables. "
+							+ "If this property is meant for other software, set clusterboot.enabled=true");
+		}
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.diagnostics;
 
+import java.util.List;
 import java.util.Map;
 
 import io.clusterboot.InvalidSettingException;
@@ -10,9 +11,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -106,6 +109,28 @@ class ClusterPropertiesCheckTests {
 		assertThatCode(() -> check("clusterboot.min-members", "2")).doesNotThrowAnyException();
 	}
 
+	@Test
+	void seedNodesWithThePrefixClusterAreRejectedInEachForm() {
+		for (String name : List.of("cluster.seed-nodes", "cluster.seedNodes", "cluster.seed_nodes",
+				"cluster.seed-nodes[0]", "cluster.seed-nodes[0].host")) {
+			rejects(name, "Rename the prefix");
+		}
+		for (String name : List.of("CLUSTER_SEEDNODES", "CLUSTER_SEED_NODES", "CLUSTER_SEEDNODES_0",
+				"CLUSTER_SEED_NODES_0_")) {
+			assertThatExceptionOfType(InvalidSettingException.class).as(name)
+				.isThrownBy(() -> checkVariable(name))
+				.withMessageContaining("Rename the prefix");
+		}
+	}
+
+	@Test
+	void thePrefixClusterMayBelongToOtherSoftware() {
+		acceptsVariable("CLUSTER_NAME");
+		accepts("cluster.seed-nodes-file");
+		assertThatCode(() -> check(new MockEnvironment().withProperty("cluster.seed-nodes", "a:1")
+			.withProperty("clusterboot.enabled", "true"))).doesNotThrowAnyException();
+	}
+
 	private static void accepts(String name) {
 		assertThatCode(() -> check(name, "value")).as(name).doesNotThrowAnyException();
 	}
@@ -133,7 +158,7 @@ class ClusterPropertiesCheckTests {
 		check(environment);
 	}
 
-	private static void check(StandardEnvironment environment) {
+	private static void check(Environment environment) {
 		new ClusterPropertiesCheck(environment).postProcessBeanFactory(new DefaultListableBeanFactory());
 	}
 

@@ -19,6 +19,9 @@ public enum ApplicationLaunch {
 	/** A servlet container that the application is deployed to. */
 	CONTAINER;
 
+	/** The name of the property source that makes a test a cluster of its own. */
+	public static final String TEST_PROPERTY_SOURCE = "clusterIsolatedTest";
+
 	public static ApplicationLaunch current() {
 		if (isTest()) {
 			return TEST;
