@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -121,12 +119,13 @@ class DisabledClusterContractTests {
 			.run((context) -> assertThat(context).getBeanNames(ClusterLocks.class).containsExactly("ownLocks"));
 	}
 
-	@ParameterizedTest
-	@ValueSource(classes = { WithProvider.class, WithOptional.class, WithField.class, WithFactory.class })
+	@Test
 	@Tag("slow")
 	@Tag("patient")
-	void codeWithAFallbackOfItsOwnGetsNoLocks(Class<?> bean) {
-		assertThat(this.members.start(bean, DISABLED).getBeanNamesForType(ClusterLocks.class)).isEmpty();
+	void anOptionalDependencyGetsTheLocksAndTheirWarning(CapturedOutput output) throws InterruptedException {
+		WithProvider bean = this.members.start(WithProvider.class, DISABLED).getBean(WithProvider.class);
+		bean.locks().getObject().acquire("a", Duration.ZERO).close();
+		assertThat(output).containsOnlyOnce(WARNING);
 	}
 
 	@Test
@@ -203,25 +202,6 @@ class DisabledClusterContractTests {
 	}
 
 	record WithProvider(ObjectProvider<ClusterLocks> locks) {
-	}
-
-	record WithOptional(Optional<ClusterLocks> locks) {
-	}
-
-	static class WithField {
-
-		@Autowired(required = false)
-		ClusterLocks locks;
-
-	}
-
-	static class WithFactory {
-
-		@Bean
-		Requiring requiring(ObjectProvider<ClusterLocks> locks) {
-			return new Requiring(locks.getIfAvailable());
-		}
-
 	}
 
 	@AutoConfiguration(after = ClusterLocksAutoConfiguration.class)

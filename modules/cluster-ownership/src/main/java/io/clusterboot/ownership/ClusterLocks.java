@@ -82,8 +82,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * With {@code clusterboot.enabled=false}, this bean excludes only the threads of its own
  * application, and warns of that at its first use. It then does not exist if you declare
- * a bean of this type, or if your beans inject it only as an optional dependency, such as
- * an {@code ObjectProvider}. To remove it in any case, add
+ * a bean of this type. If your code has a fallback of its own for a missing bean, add
  * {@code io.clusterboot.spring.autoconfigure.ownership.ClusterLocalAutoConfiguration} to
  * {@code spring.autoconfigure.exclude}.
  */

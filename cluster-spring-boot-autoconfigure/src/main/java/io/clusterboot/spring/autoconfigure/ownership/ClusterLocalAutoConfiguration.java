@@ -14,7 +14,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
@@ -39,7 +38,6 @@ public final class ClusterLocalAutoConfiguration {
 	@Lazy
 	@Fallback
 	@ConditionalOnMissingBean(ClusterLocks.class)
-	@Conditional(OnNoLockFallbackCondition.class)
 	LocalClusterLocks clusterLocalLocks(Watchdog watchdog, ApplicationContext context) {
 		return new LocalClusterLocks(watchdog,
 				(locks) -> ClusterLocksAutoConfiguration.useTransactions(locks, context));
