@@ -15,7 +15,6 @@ import io.clusterboot.settings.ReachabilityRule;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.StringUtils;
@@ -83,9 +82,6 @@ import org.springframework.util.StringUtils;
  * that load balancers and other members can switch to other nodes. Make it longer than
  * your load balancer needs to notice that a replica is not ready. Applies only if the
  * application has a web or gRPC server and the cluster has other members.
- * @param shutdownTimeout Deprecated, as it has two meanings. It sets both
- * 'clusterboot.leave-timeout' and 'clusterboot.shutdown-work-timeout', unless you set
- * these.
  * @param onRemoved What this node does when the other members have removed it, as after a
  * long pause: join again, close the application, or keep the application running without
  * a cluster.
@@ -108,42 +104,15 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 		@DefaultValue Quorum quorum, @DefaultValue Downing downing, @DefaultValue FailureDetector failureDetector,
 		@DefaultValue("7s") Duration weaklyUpAfter, @DefaultValue("5s") Duration formationTimeout,
 		@Nullable Duration joinTimeout, @DefaultValue("2s") Duration shutdownDelay,
-		@DefaultValue("10s") Duration shutdownTimeout, @DefaultValue("rejoin") OnRemoved onRemoved,
-		@DefaultValue("merge") OnForeignCluster onForeignCluster, @DefaultValue("1") int timeoutFactor) {
+		@DefaultValue("rejoin") OnRemoved onRemoved, @DefaultValue("merge") OnForeignCluster onForeignCluster,
+		@DefaultValue("1") int timeoutFactor) {
 
 	/**
 	 * Creates the properties without the empty entries of lists.
 	 */
-	@ConstructorBinding
 	public ClusterProperties {
 		seedNodes = seedNodes.stream().filter(Objects::nonNull).toList();
 		roles = roles.stream().filter(StringUtils::hasText).toList();
-	}
-
-	/**
-	 * Creates the properties with a timeout factor of 1.
-	 */
-	public ClusterProperties(boolean enabled, @Nullable String name, @Nullable String host, int port,
-			@Nullable String bindHost, @Nullable Integer bindPort, List<NodeAddress> seedNodes, List<String> roles,
-			@Nullable String appVersion, int minMembers, Map<String, Integer> minMembersByRole,
-			Map<String, String> metadata, Ssl ssl, Security security, Quorum quorum, Downing downing,
-			FailureDetector failureDetector, Duration weaklyUpAfter, Duration formationTimeout,
-			@Nullable Duration joinTimeout, Duration shutdownDelay, Duration shutdownTimeout, OnRemoved onRemoved,
-			OnForeignCluster onForeignCluster) {
-		this(enabled, name, host, port, bindHost, bindPort, seedNodes, roles, appVersion, minMembers, minMembersByRole,
-				metadata, ssl, security, quorum, downing, failureDetector, weaklyUpAfter, formationTimeout, joinTimeout,
-				shutdownDelay, shutdownTimeout, onRemoved, onForeignCluster, 1);
-	}
-
-	/**
-	 * Returns the value of the deprecated property. See
-	 * {@link ClusterShutdownProperties}.
-	 */
-	@Override
-	@DeprecatedConfigurationProperty(
-			reason = "It has two meanings. Use clusterboot.leave-timeout or clusterboot.shutdown-work-timeout.")
-	public Duration shutdownTimeout() {
-		return this.shutdownTimeout;
 	}
 
 	/**

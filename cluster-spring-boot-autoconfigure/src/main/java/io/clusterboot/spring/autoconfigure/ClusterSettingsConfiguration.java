@@ -2,7 +2,6 @@ package io.clusterboot.spring.autoconfigure;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 
 import io.clusterboot.InvalidAddressException;
@@ -87,8 +86,6 @@ class ClusterSettingsConfiguration {
 		builder.minMembers(properties.minMembers());
 		builder.minMembersByRole(properties.minMembersByRole());
 		builder.weaklyUpAfter(properties.weaklyUpAfter());
-		builder.shutdownTimeout(Objects.requireNonNullElse(ShutdownTimes.bind(environment).leaveTimeout(),
-				properties.shutdownTimeout()));
 		builder.seedNodes(properties.seedNodes());
 		builder.formationTimeout(properties.formationTimeout());
 		builder.joinTimeout(properties.joinTimeout());
@@ -102,6 +99,7 @@ class ClusterSettingsConfiguration {
 		builder.quorum(quorum(properties.quorum(), environment));
 		builder.downing(downing(properties.downing()));
 		PropertyMapper map = PropertyMapper.get();
+		map.from(ShutdownTimes.bind(environment).leaveTimeout()).to(builder::shutdownTimeout);
 		map.from(bindHost(properties)).to(builder::bindHost);
 		map.from(properties.bindPort()).to(builder::bindPort);
 		map.from(properties.appVersion())

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.membership.ApplicationExecutors;
 import io.clusterboot.settings.ClusterSettings;
 
@@ -37,12 +36,6 @@ final class ShutdownTimes {
 	static Supplier<Duration> ofWork(ClusterSettings settings, ConfigurableApplicationContext context) {
 		ClusterShutdownProperties properties = bind(context.getEnvironment());
 		Binder binder = Binder.get(context.getEnvironment());
-		Duration deprecated = binder.bind("clusterboot.shutdown-timeout", Duration.class).orElse(null);
-		if (deprecated != null) {
-			Loggers.MEMBERSHIP
-				.warn("clusterboot.shutdown-timeout is deprecated, as it limits both leaving and running work. "
-						+ "Replace it with clusterboot.leave-timeout, clusterboot.shutdown-work-timeout, or both");
-		}
 		Duration own = properties.shutdownWorkTimeout();
 		if (own != null) {
 			return () -> longer(own, SHORTEST_WORK);
@@ -50,12 +43,8 @@ final class ShutdownTimes {
 		// a customizer of the settings has both meanings too
 		Duration configured = Objects.requireNonNullElse(properties.leaveTimeout(),
 				ClusterSettings.builder().build().shutdownTimeout());
-		if (!settings.shutdownTimeout().equals(configured)
-				|| (deprecated != null && properties.leaveTimeout() == null)) {
+		if (!settings.shutdownTimeout().equals(configured)) {
 			return settings::shutdownTimeout;
-		}
-		if (deprecated != null) {
-			return () -> deprecated;
 		}
 		Duration ofSpring = Stream.of("scheduling", "execution")
 			.map((pool) -> binder.bind("spring.task." + pool + ".shutdown.await-termination-period", Duration.class)

@@ -133,7 +133,7 @@ class LostLockContractTests {
 		this.member = this.members.start(
 				(beans) -> beans.registerBean(JdbcTransactionManager.class,
 						() -> new JdbcTransactionManager(this.database)),
-				"clusterboot.shutdown-timeout=10ms", property);
+				"clusterboot.leave-timeout=10ms", "clusterboot.shutdown-work-timeout=10ms", property);
 	}
 
 	private ClusterLock acquire() {

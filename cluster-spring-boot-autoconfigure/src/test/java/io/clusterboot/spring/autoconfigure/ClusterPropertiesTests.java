@@ -55,7 +55,6 @@ class ClusterPropertiesTests {
 				.isEqualTo(new ClusterProperties.Downing(null, Duration.ofSeconds(2), false));
 			assertThat(properties.joinTimeout()).isNull();
 			assertThat(properties.shutdownDelay()).isEqualTo(Duration.ofSeconds(2));
-			assertThat(properties.shutdownTimeout()).isEqualTo(Duration.ofSeconds(10));
 			assertThat(properties.onRemoved()).isEqualTo(OnRemoved.REJOIN);
 			assertThat(properties.onForeignCluster()).isEqualTo(OnForeignCluster.MERGE);
 		});
@@ -76,8 +75,7 @@ class ClusterPropertiesTests {
 				"clusterboot.failure-detector.observers=7", "clusterboot.failure-detector.reachability=any-observer",
 				"clusterboot.failure-detector.local-health=false", "clusterboot.weakly-up-after=9s",
 				"clusterboot.formation-timeout=6s", "clusterboot.join-timeout=1m", "clusterboot.shutdown-delay=4s",
-				"clusterboot.shutdown-timeout=3s", "clusterboot.on-removed=stop-cluster",
-				"clusterboot.on-foreign-cluster=report")
+				"clusterboot.on-removed=stop-cluster", "clusterboot.on-foreign-cluster=report")
 			.run((context) -> {
 				ClusterProperties properties = context.getBean(ClusterProperties.class);
 				assertThat(properties.name()).isEqualTo("orders");
@@ -103,7 +101,6 @@ class ClusterPropertiesTests {
 				assertThat(properties.formationTimeout()).isEqualTo(Duration.ofSeconds(6));
 				assertThat(properties.joinTimeout()).isEqualTo(Duration.ofMinutes(1));
 				assertThat(properties.shutdownDelay()).isEqualTo(Duration.ofSeconds(4));
-				assertThat(properties.shutdownTimeout()).isEqualTo(Duration.ofSeconds(3));
 				assertThat(properties.onRemoved()).isEqualTo(OnRemoved.STOP_CLUSTER);
 				assertThat(properties.onForeignCluster()).isEqualTo(OnForeignCluster.REPORT);
 			});
@@ -134,7 +131,7 @@ class ClusterPropertiesTests {
 		inEnvironment(Map.of("CLUSTERBOOT_NAME", "orders", "CLUSTERBOOT_PORT", "7950", "CLUSTERBOOT_SEED_NODES",
 				"10.0.0.5:7946, 10.0.0.6:7946", "CLUSTERBOOT_ROLES", "web", "CLUSTERBOOT_MIN_MEMBERS", "2",
 				"CLUSTERBOOT_QUORUM_MODE", "NONE", "CLUSTERBOOT_METADATA_ZONE", "eu-1",
-				"CLUSTERBOOT_MINMEMBERSBYROLE_WORKER", "4", "CLUSTERBOOT_SHUTDOWN_TIMEOUT", "2s"))
+				"CLUSTERBOOT_MINMEMBERSBYROLE_WORKER", "4", "CLUSTERBOOT_SHUTDOWN_DELAY", "3s"))
 			.run((context) -> {
 				ClusterProperties properties = context.getBean(ClusterProperties.class);
 				assertThat(properties.name()).isEqualTo("orders");
@@ -146,7 +143,7 @@ class ClusterPropertiesTests {
 				assertThat(properties.quorum().mode()).isEqualTo(QuorumMode.NONE);
 				assertThat(properties.metadata()).isEqualTo(Map.of("zone", "eu-1"));
 				assertThat(properties.minMembersByRole()).isEqualTo(Map.of("worker", 4));
-				assertThat(properties.shutdownTimeout()).isEqualTo(Duration.ofSeconds(2));
+				assertThat(properties.shutdownDelay()).isEqualTo(Duration.ofSeconds(3));
 			});
 	}
 

@@ -90,7 +90,7 @@ class ClusterSettingsConfigurationTests {
 				"clusterboot.failure-detector.reachability=any-observer",
 				"clusterboot.failure-detector.local-health=false", "clusterboot.weakly-up-after=9s",
 				"clusterboot.timeout-factor=4", "clusterboot.former-timeout-factor=6",
-				"clusterboot.formation-timeout=6s", "clusterboot.join-timeout=1m", "clusterboot.shutdown-timeout=3s",
+				"clusterboot.formation-timeout=6s", "clusterboot.join-timeout=1m", "clusterboot.leave-timeout=3s",
 				"clusterboot.on-removed=stop-cluster", "clusterboot.on-foreign-cluster=report")
 			.run((context) -> assertThat(context.getBean(ClusterSettings.class)).isEqualTo(ClusterSettings.builder()
 				.name("orders")
@@ -179,7 +179,7 @@ class ClusterSettingsConfigurationTests {
 			"clusterboot.min-members, 0", "clusterboot.downing.stable-after, 5ms",
 			"clusterboot.failure-detector.threshold, 99", "clusterboot.weakly-up-after, 1ms",
 			"clusterboot.timeout-factor, 0", "clusterboot.timeout-factor, 11", "clusterboot.former-timeout-factor, 11",
-			"clusterboot.shutdown-timeout, 2d", "clusterboot.join-timeout, 1ms", "clusterboot.formation-timeout, 1ms",
+			"clusterboot.leave-timeout, 2d", "clusterboot.join-timeout, 1ms", "clusterboot.formation-timeout, 1ms",
 			"clusterboot.quorum.expire-after, 5s", "clusterboot.quorum.crash-expire-after, 1s",
 			"clusterboot.quorum.long-lease, 9s", "clusterboot.downing.crash-stable-after, 2h" })
 	void failureNamesThePropertyThatIsOutOfRange(String property, String value) {

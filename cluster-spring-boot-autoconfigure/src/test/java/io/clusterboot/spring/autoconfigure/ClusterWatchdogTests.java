@@ -107,7 +107,7 @@ class ClusterWatchdogTests {
 	@Tag("patient")
 	void workThatOutlastsItsKeyIsNotStuckOnTheOnlyMember() {
 		this.runner.withUserConfiguration(BlockedJob.class)
-			.withPropertyValues("clusterboot.shutdown-timeout=100ms")
+			.withPropertyValues("clusterboot.leave-timeout=100ms", "clusterboot.shutdown-work-timeout=100ms")
 			.run((context) -> {
 				await(() -> job(context).state() == JobStatus.State.RUNNING);
 				context.getBean(OwnershipServices.class).close();
@@ -125,7 +125,7 @@ class ClusterWatchdogTests {
 	@Tag("patient")
 	void workThatOutlastsItsKeyIsStuckWithoutALongestTime() {
 		this.runner.run((first) -> joining(first).withUserConfiguration(BlockedJob.class)
-			.withPropertyValues("clusterboot.shutdown-timeout=100ms")
+			.withPropertyValues("clusterboot.leave-timeout=100ms", "clusterboot.shutdown-work-timeout=100ms")
 			.run((context) -> {
 				await(() -> job(context).state() == JobStatus.State.RUNNING);
 				try (ClusterLock lock = context.getBean(ClusterLocks.class).acquire("stock", Patience.LIMIT)) {
@@ -167,7 +167,8 @@ class ClusterWatchdogTests {
 	@Tag("patient")
 	void anOverdueReactiveRunLastsUntilItEndsOrLosesItsKey(boolean lost) {
 		this.runner.withUserConfiguration(ReactiveJob.class)
-			.withPropertyValues("limit=1ms", "clusterboot.shutdown-timeout=100ms")
+			.withPropertyValues("limit=1ms", "clusterboot.leave-timeout=100ms",
+					"clusterboot.shutdown-work-timeout=100ms")
 			.run((context) -> {
 				await(() -> problems(context).contains("Work is stuck"));
 				assertThat(this.blockade.open).isNotCancelled();

@@ -48,7 +48,7 @@ class ConfigurationMetadataTests {
 		collectAll(new ArrayList<>(), defaults);
 		defaults.forEach((name, value) -> assertThat(this.metadata.get(name).path("defaultValue").asString()).as(name)
 			.isEqualTo(value));
-		assertThat(DurationStyle.detectAndParse(defaults.get("clusterboot.shutdown-timeout"))).hasSeconds(10);
+		assertThat(DurationStyle.detectAndParse(defaults.get("clusterboot.shutdown-delay"))).hasSeconds(2);
 	}
 
 	@Test

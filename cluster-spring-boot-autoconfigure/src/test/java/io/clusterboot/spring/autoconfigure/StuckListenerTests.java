@@ -164,7 +164,7 @@ class StuckListenerTests {
 	@Tag("slow")
 	@Tag("patient")
 	void aNodeLeavesWithoutAListenerThatOutlastsTheTimeout() {
-		this.runner.withPropertyValues("clusterboot.shutdown-timeout=500ms").run((context) -> {
+		this.runner.withPropertyValues("clusterboot.leave-timeout=500ms").run((context) -> {
 			Cluster cluster = context.getBean(Cluster.class);
 			await(cluster::isLeader);
 			cluster.subscribe(this::onEvent);

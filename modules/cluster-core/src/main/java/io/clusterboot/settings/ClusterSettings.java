@@ -44,7 +44,7 @@ public final class ClusterSettings {
 				count, 0, Limits.MEMBERS));
 		SettingChecks.between("clusterboot.weakly-up-after", from.weaklyUpAfter, Duration.ofSeconds(1),
 				Duration.ofHours(1));
-		SettingChecks.between("clusterboot.shutdown-timeout", from.shutdownTimeout, Duration.ZERO, Duration.ofHours(1));
+		SettingChecks.between("clusterboot.leave-timeout", from.shutdownTimeout, Duration.ZERO, Duration.ofHours(1));
 		SettingChecks.between("clusterboot.seed-nodes", from.seedNodes.size(), 0, Limits.SEED_NODES);
 		from.seedNodes.forEach((seed) -> SettingChecks.reachableAddress("clusterboot.seed-nodes", seed));
 		if (!from.contactPoints.isEmpty() && from.seedNodes.isEmpty() && from.quorum.mode() == QuorumMode.SEEDS) {

@@ -92,7 +92,7 @@ class OperatorQuestionsIT {
 	@Test
 	void aLaterMemberKnowsWhichNodeWasRemovedAndWhy() throws Exception {
 		Node seed = member();
-		Node crashed = member("clusterboot.shutdown-timeout=0");
+		Node crashed = member("clusterboot.leave-timeout=0");
 		crashed.context.close();
 		awaitEndpoint(seed, "/cluster/history", "is REMOVED");
 		Node later = member();
@@ -209,7 +209,7 @@ class OperatorQuestionsIT {
 		String job = TroubledJobs.FAILING;
 		Node seed = member(TroubledJobs.PROPERTY, "clusterboot.security.allow-commands=true");
 		awaitEndpoint(seed, "/cluster/history", "runs '" + job);
-		Node owner = member(TroubledJobs.PROPERTY, "clusterboot.shutdown-timeout=0");
+		Node owner = member(TroubledJobs.PROPERTY, "clusterboot.leave-timeout=0");
 		await().atMost(TIMEOUT).untilAsserted(() -> ctl(0, seed.url(), "move", job, "--to", owner.address()));
 		String path = "/cluster/jobs/bill~20eu~2F1~3B~25";
 		awaitEndpoint(seed, path, "\"state\":\"idle\"", "\"owner\":\"" + owner.address());

@@ -184,7 +184,7 @@ public final class ClusterEntitiesAutoConfiguration {
 		ScheduledRunsLifecycle clusterLocalScheduledRunsLifecycle(EntityNode node,
 				ConfigurableApplicationContext context) {
 			return new ScheduledRunsLifecycle(node, context,
-					() -> firstOf(context, "clusterboot.shutdown-work-timeout", "clusterboot.shutdown-timeout",
+					() -> firstOf(context, "clusterboot.shutdown-work-timeout",
 							"spring.lifecycle.timeout-per-shutdown-phase")
 						.orElseGet(() -> new LifecycleProperties().getTimeoutPerShutdownPhase()),
 					() -> leaveTimeout(context), false);
@@ -196,7 +196,7 @@ public final class ClusterEntitiesAutoConfiguration {
 		}
 
 		private static Duration leaveTimeout(ConfigurableApplicationContext context) {
-			return firstOf(context, "clusterboot.leave-timeout", "clusterboot.shutdown-timeout")
+			return firstOf(context, "clusterboot.leave-timeout")
 				.orElseGet(() -> ClusterSettings.builder().build().shutdownTimeout());
 		}
 

@@ -105,7 +105,7 @@ class ClusterPropertiesCheckTests {
 			.isThrownBy(() -> check("clusterboot.quorum.expire-after", 600));
 		assertThatExceptionOfType(InvalidSettingException.class)
 			.isThrownBy(() -> check("clusterboot.routers.quotes.await-members", "${missing:5}"));
-		assertThatCode(() -> check("clusterboot.shutdown-timeout", "0")).doesNotThrowAnyException();
+		assertThatCode(() -> check("clusterboot.leave-timeout", "0")).doesNotThrowAnyException();
 		assertThatCode(() -> check("clusterboot.min-members", "2")).doesNotThrowAnyException();
 	}
 

@@ -96,14 +96,14 @@ class ReactiveJobTests {
 	@Tag("slow")
 	void aShutdownCancelsARunAtItsTimeoutAndNamesTheJob(CapturedOutput output) {
 		GuardedApplication.runner(Pending.class)
-			.withPropertyValues("clusterboot.shutdown-timeout=300ms")
+			.withPropertyValues("clusterboot.leave-timeout=300ms", "clusterboot.shutdown-work-timeout=300ms")
 			.run((context) -> {
 				Journal journal = GuardedApplication.journal(context);
 				journal.awaitEntries("subscribed");
 				context.close();
 				journal.awaitEntries("cancelled");
 			});
-		assertThat(output).containsPattern("Interrupting job 'pending.*clusterboot.shutdown-timeout has passed");
+		assertThat(output).containsPattern("Interrupting job 'pending.*clusterboot.shutdown-work-timeout has passed");
 	}
 
 	static class Pending {

@@ -55,23 +55,20 @@ class MessageDrainLifecycleTests {
 	@Test
 	@Tag("slow")
 	void stopsWaitingForAListenerAfterTheShutdownTimeout(CapturedOutput output) {
-		TwoNodes.run(this.sender, this.receiver.withPropertyValues("clusterboot.shutdown-timeout=1s"),
-				(first, second) -> {
-					CompletableFuture<Void> closed = sendAndClose(first.getBean(ClusterTemplate.class), second::close);
-					assertThat(closed).succeedsWithin(TIMEOUT);
-					assertThat(output).contains("Not all messages were handled within 1000 ms");
-				});
+		TwoNodes.run(this.sender, this.receiver.withPropertyValues("clusterboot.leave-timeout=1s"), (first, second) -> {
+			CompletableFuture<Void> closed = sendAndClose(first.getBean(ClusterTemplate.class), second::close);
+			assertThat(closed).succeedsWithin(TIMEOUT);
+			assertThat(output).contains("Not all messages were handled within 1000 ms");
+		});
 	}
 
 	@Test
 	@Tag("slow")
 	void doesNotWaitIfTheShutdownTimeoutIsZero(CapturedOutput output) {
-		TwoNodes.run(this.sender, this.receiver.withPropertyValues("clusterboot.shutdown-timeout=0"),
-				(first, second) -> {
-					assertThat(sendAndClose(first.getBean(ClusterTemplate.class), second::close))
-						.succeedsWithin(TIMEOUT);
-					assertThat(output).doesNotContain("Not all messages were handled");
-				});
+		TwoNodes.run(this.sender, this.receiver.withPropertyValues("clusterboot.leave-timeout=0"), (first, second) -> {
+			assertThat(sendAndClose(first.getBean(ClusterTemplate.class), second::close)).succeedsWithin(TIMEOUT);
+			assertThat(output).doesNotContain("Not all messages were handled");
+		});
 	}
 
 	@Test

@@ -230,7 +230,7 @@ class OnOneMemberTests {
 	void aJobThatDoesNotEndIsInterruptedWhenTheApplicationStops() {
 		AtomicReference<EndlessJob> job = new AtomicReference<>();
 		this.contextRunner.withUserConfiguration(EndlessJob.class)
-			.withPropertyValues("clusterboot.shutdown-timeout=300ms")
+			.withPropertyValues("clusterboot.leave-timeout=300ms", "clusterboot.shutdown-work-timeout=300ms")
 			.run((context) -> {
 				job.set(context.getBean(EndlessJob.class));
 				await().until(() -> job.get().started);

@@ -291,7 +291,7 @@ class TransactionLocksTests {
 	@ValueSource(booleans = { false, true })
 	void aLostLockRollsTheTransactionBack(boolean closedBefore) {
 		this.jdbc.execute("create table if not exists sale(id int)");
-		ConfigurableApplicationContext other = start("clusterboot.shutdown-timeout=10ms");
+		ConfigurableApplicationContext other = start("clusterboot.leave-timeout=10ms");
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(() -> inTransaction((status) -> {
 			try (ClusterLock lock = other.getBean(DefaultClusterLocks.class).acquire("a", Patience.LIMIT)) {
 				this.jdbc.update("insert into sale values (1)");
@@ -307,7 +307,7 @@ class TransactionLocksTests {
 	@Test
 	@Tag("slow")
 	void aShutdownWaitsForTheTransaction() {
-		ConfigurableApplicationContext other = start("clusterboot.shutdown-timeout=15s");
+		ConfigurableApplicationContext other = start("clusterboot.shutdown-work-timeout=15s");
 		Thread shutdown = new Thread(other::close);
 		inTransaction((status) -> {
 			other.getBean(DefaultClusterLocks.class).acquire("a", LONG).close();

@@ -8,17 +8,13 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
-import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -32,28 +28,14 @@ class WorkAtShutdownTests {
 	@ParameterizedTest
 	@CsvSource({ "spring.application.name=shop, 30", "spring.lifecycle.timeout-per-shutdown-phase=2h, 7200",
 			"spring.lifecycle.timeout-per-shutdown-phase=500ms, 1",
-			"spring.task.execution.shutdown.await-termination-period=2m, 120", "clusterboot.shutdown-timeout=10s, 10",
-			"clusterboot.leave-timeout=15s, 30", "clusterboot.shutdown-work-timeout=5s, 5",
-			"clusterboot.shutdown-work-timeout=0, 1" })
+			"spring.task.execution.shutdown.await-termination-period=2m, 120", "clusterboot.leave-timeout=15s, 30",
+			"clusterboot.shutdown-work-timeout=5s, 5", "clusterboot.shutdown-work-timeout=0, 1" })
 	@Tag("slow")
 	@Tag("patient")
 	void followsSpringUnlessTheTimeoutIsSet(String property, int seconds) {
 		GuardedApplication.runner()
 			.withPropertyValues(property)
 			.run((context) -> assertThat(context.getBean(ShutdownSequence.class).workTimeout()).hasSeconds(seconds));
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "leave-timeout, 15, 7", "shutdown-work-timeout, 7, 15" })
-	@ExtendWith(OutputCaptureExtension.class)
-	void eachPropertyReplacesOneMeaningOfTheDeprecatedOne(String name, int leave, int work, CapturedOutput output) {
-		GuardedApplication.runner()
-			.withPropertyValues("clusterboot.shutdown-timeout=7s", "clusterboot." + name + "=15s")
-			.run((context) -> {
-				assertThat(context.getBean(ClusterSettings.class).shutdownTimeout()).hasSeconds(leave);
-				assertThat(context.getBean(ShutdownSequence.class).workTimeout()).hasSeconds(work);
-			});
-		assertThat(output).contains("clusterboot.shutdown-timeout is deprecated");
 	}
 
 	@ParameterizedTest

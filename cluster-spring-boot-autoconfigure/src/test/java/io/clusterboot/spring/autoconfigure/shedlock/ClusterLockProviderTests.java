@@ -40,7 +40,7 @@ class ClusterLockProviderTests {
 		Duration minute = Duration.ofMinutes(1);
 		SimpleLock lock;
 		try (ConfigurableApplicationContext stopped = SpringApplication.run(Application.class, "--clusterboot.port=0",
-				"--clusterboot.shutdown-timeout=0", "--spring.main.web-application-type=none")) {
+				"--clusterboot.leave-timeout=0", "--spring.main.web-application-type=none")) {
 			awaitLocks(stopped);
 			lock = stopped.getBean(LockProvider.class)
 				.lock(new LockConfiguration(Instant.now(), "report", minute, Duration.ZERO))

@@ -22,7 +22,7 @@ final class Singleton implements KeyOwner {
 	private static final String LEASE_EXPIRED = "the lease of its member has expired or was ended by the command down";
 
 	private static final String TIMED_OUT = "its application stops, and the time of clusterboot.shutdown-work-timeout "
-			+ "or of the deprecated clusterboot.shutdown-timeout has passed";
+			+ "has passed";
 
 	private final String name;
 

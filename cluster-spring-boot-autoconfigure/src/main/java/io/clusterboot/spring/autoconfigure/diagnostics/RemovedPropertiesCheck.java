@@ -1,0 +1,37 @@
+package io.clusterboot.spring.autoconfigure.diagnostics;
+
+import java.util.Map;
+
+import io.clusterboot.InvalidSettingException;
+
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * {@link ApplicationContextInitializer} that fails the start for a property that has been
+ * removed, whose value would otherwise be ignored. It is no auto-configuration, as some
+ * properties also apply with {@code clusterboot.enabled=false}.
+ */
+final class RemovedPropertiesCheck implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+	/** What to do, for each property. */
+	private static final Map<String, String> REMEDIES = Map.of("clusterboot.shutdown-timeout",
+			"Set clusterboot.leave-timeout for the steps of the node itself, "
+					+ "and clusterboot.shutdown-work-timeout for running work");
+
+	@Override
+	public void initialize(ConfigurableApplicationContext context) {
+		// The sources of @PropertySource exist only then
+		context.addBeanFactoryPostProcessor((beans) -> check(Binder.get(context.getEnvironment())));
+	}
+
+	private static void check(Binder binder) {
+		REMEDIES.forEach((property, remedy) -> {
+			if (binder.bind(property, String.class).isBound()) {
+				throw new InvalidSettingException(property, "has been removed. " + remedy);
+			}
+		});
+	}
+
+}

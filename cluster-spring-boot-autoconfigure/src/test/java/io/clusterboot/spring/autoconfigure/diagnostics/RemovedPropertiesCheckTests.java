@@ -1,0 +1,37 @@
+package io.clusterboot.spring.autoconfigure.diagnostics;
+
+import io.clusterboot.InvalidSettingException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.boot.Banner;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.boot.test.util.TestPropertyValues.Type;
+import org.springframework.core.env.StandardEnvironment;
+
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** Tests for {@link RemovedPropertiesCheck}. */
+@Tag("slow")
+class RemovedPropertiesCheckTests {
+
+	@ParameterizedTest
+	@CsvSource({ "clusterboot.shutdown-timeout, MAP, true", "clusterboot.shutdownTimeout, MAP, true",
+			"CLUSTERBOOT_SHUTDOWN_TIMEOUT, SYSTEM_ENVIRONMENT, true",
+			"CLUSTERBOOT_SHUTDOWNTIMEOUT, SYSTEM_ENVIRONMENT, true", "clusterboot.shutdown-timeout, MAP, false" })
+	void aRemovedPropertyFailsTheStartAndNamesItsSuccessors(String name, Type source, boolean enabled) {
+		StandardEnvironment environment = new StandardEnvironment();
+		TestPropertyValues.of(name + "=20s").applyTo(environment, source);
+		SpringApplicationBuilder application = new SpringApplicationBuilder(Object.class).environment(environment)
+			.web(WebApplicationType.NONE)
+			.bannerMode(Banner.Mode.OFF);
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> application.run("--clusterboot.enabled=" + enabled).close())
+			.withMessageContainingAll("clusterboot.shutdown-timeout: ", "clusterboot.leave-timeout",
+					"clusterboot.shutdown-work-timeout");
+	}
+
+}
