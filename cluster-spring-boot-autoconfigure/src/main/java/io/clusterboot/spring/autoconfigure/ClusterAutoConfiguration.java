@@ -29,6 +29,7 @@ import io.clusterboot.internal.spring.membership.MembershipTerminationHandler;
 import io.clusterboot.internal.spring.membership.ReadinessGate;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.membership.StandbyProperty;
+import io.clusterboot.internal.spring.membership.WorkTimeout;
 import io.clusterboot.internal.spring.membership.address.IsolationWarnings;
 import io.clusterboot.internal.spring.membership.address.LocalMachine;
 import io.clusterboot.internal.spring.membership.address.SeedNameWatch;
@@ -203,9 +204,12 @@ public final class ClusterAutoConfiguration {
 
 	@Bean
 	ShutdownSequence clusterShutdownSequence(ClusterHolder node, ClusterSettings settings,
-			ConfigurableApplicationContext context) {
+			ClusterShutdownProperties times, ConfigurableApplicationContext context) {
+		times.check();
+		Binder binder = Binder.get(context.getEnvironment());
 		return new ShutdownSequence(node.cluster(), node.services(), settings.shutdownTimeout(),
-				ShutdownTimes.ofWork(settings, context));
+				WorkTimeout.of(times.shutdownWorkTimeout(), (name) -> binder.bind(name, Duration.class).orElse(null),
+						context.getBeanFactory()));
 	}
 
 	/** Each application creates it, also with lazy initialization. */

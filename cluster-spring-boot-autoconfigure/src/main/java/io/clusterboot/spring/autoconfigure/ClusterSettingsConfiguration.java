@@ -99,7 +99,8 @@ class ClusterSettingsConfiguration {
 		builder.quorum(quorum(properties.quorum(), environment));
 		builder.downing(downing(properties.downing()));
 		PropertyMapper map = PropertyMapper.get();
-		map.from(ShutdownTimes.bind(environment).leaveTimeout()).to(builder::shutdownTimeout);
+		map.from(Binder.get(environment).bindOrCreate("clusterboot", ClusterShutdownProperties.class).leaveTimeout())
+			.to(builder::shutdownTimeout);
 		map.from(bindHost(properties)).to(builder::bindHost);
 		map.from(properties.bindPort()).to(builder::bindPort);
 		map.from(properties.appVersion())

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -167,14 +168,26 @@ class ScheduleContractTests {
 		assertThat(this.work.interrupted).isNotDone();
 	}
 
-	@ParameterizedTest(name = "{0} with {1} ms for work and {2} ms to leave")
-	@CsvSource({ "JOB, 1100, 100, 1100", "TASK, 1100, 100, 1100", "ENTITY, 1100, 100, 1100",
-			"ENTITY, 1100, 700, 1400" })
-	void aRunIsInterruptedWhenTheTimeForWorkHasPassed(Kind kind, int workMs, int leaveMs, int limitMs,
-			CapturedOutput output) {
+	@ParameterizedTest(name = "{0} with {1} ms to leave and {2}")
+	@CsvSource({ "JOB, 100, clusterboot.enabled=true", "TASK, 100, clusterboot.enabled=true",
+			"ENTITY, 100, clusterboot.enabled=true", "ENTITY, 10000, clusterboot.enabled=true",
+			"ENTITY, 10000, clusterboot.enabled=false" })
+	void aRunIsInterruptedWhenTheTimeForWorkHasPassed(Kind kind, int leaveMs, String property, CapturedOutput output) {
+		assertInterruptedAfter(1100, output, kind, OFTEN, "clusterboot.shutdown-work-timeout=1100ms",
+				"clusterboot.leave-timeout=" + leaveMs + "ms", property);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aRunOfAnEntityGetsTheLongestTimeOfSpring(boolean enabled, CapturedOutput output) {
+		assertInterruptedAfter(1200, output, Kind.ENTITY, OFTEN, "clusterboot.enabled=" + enabled,
+				"clusterboot.leave-timeout=100ms", "spring.lifecycle.timeout-per-shutdown-phase=200ms",
+				"spring.task.execution.shutdown.await-termination-period=1200ms");
+	}
+
+	private void assertInterruptedAfter(int limitMs, CapturedOutput output, Kind kind, String... properties) {
 		this.work.body = (run) -> this.release.await();
-		start(kind, OFTEN, "clusterboot.shutdown-work-timeout=" + workMs + "ms",
-				"clusterboot.leave-timeout=" + leaveMs + "ms");
+		start(kind, properties);
 		Run run = awaitRun(0);
 		// a limit is rounded down to milliseconds
 		Instant limit = Instant.now().plusMillis(limitMs - 1);

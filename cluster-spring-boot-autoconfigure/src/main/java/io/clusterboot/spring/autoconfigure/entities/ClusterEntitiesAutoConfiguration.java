@@ -2,7 +2,6 @@ package io.clusterboot.spring.autoconfigure.entities;
 
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -23,6 +22,7 @@ import io.clusterboot.internal.spring.entities.EntityNode;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.internal.spring.entities.LocalEntityLifecycle;
 import io.clusterboot.internal.spring.entities.ScheduledRunsLifecycle;
+import io.clusterboot.internal.spring.membership.WorkTimeout;
 import io.clusterboot.internal.spring.messaging.JsonCodec;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.internal.stores.jdbc.DataSources;
@@ -49,9 +49,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
-import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
@@ -123,8 +121,8 @@ public final class ClusterEntitiesAutoConfiguration {
 	@ConditionalOnBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
 	ScheduledRunsLifecycle clusterScheduledRunsLifecycle(EntityNode node, ShutdownSequence shutdown,
 			ClusterShutdownProperties properties, ConfigurableApplicationContext context) {
-		return new ScheduledRunsLifecycle(node, context, shutdown::workTimeout, shutdown::timeout,
-				properties.saveEntitiesEarly() && !shutdown.timeout().isZero());
+		return new ScheduledRunsLifecycle(node, context, shutdown::workTimeout, !shutdown.timeout().isZero(),
+				properties.saveEntitiesEarly());
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -152,6 +150,7 @@ public final class ClusterEntitiesAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnMissingBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
+	@EnableConfigurationProperties(ClusterShutdownProperties.class)
 	@Import(ClusterWatchdogConfiguration.class)
 	static class LocalConfiguration {
 
@@ -167,45 +166,32 @@ public final class ClusterEntitiesAutoConfiguration {
 		}
 
 		@Bean
-		LocalEntityLifecycle clusterLocalEntityLifecycle(EntityNode node, ConfigurableApplicationContext context) {
-			return lifecycle(ShutdownStage.ENTITIES, true, node, context);
+		LocalEntityLifecycle clusterLocalEntityLifecycle(EntityNode node, ClusterShutdownProperties shutdown,
+				ConfigurableApplicationContext context) {
+			return new LocalEntityLifecycle(ShutdownStage.ENTITIES, true, node, context, leaveTimeout(shutdown));
 		}
 
 		@Bean
-		LocalEntityLifecycle clusterLocalSavingLifecycle(EntityNode node, ConfigurableApplicationContext context) {
-			boolean early = Binder.get(context.getEnvironment())
-				.bind("clusterboot.save-entities-early", Boolean.class)
-				.orElse(true);
-			return lifecycle(ShutdownStage.SAVING, early, node, context);
+		LocalEntityLifecycle clusterLocalSavingLifecycle(EntityNode node, ClusterShutdownProperties shutdown,
+				ConfigurableApplicationContext context) {
+			return new LocalEntityLifecycle(ShutdownStage.SAVING, shutdown.saveEntitiesEarly(), node, context,
+					leaveTimeout(shutdown));
 		}
 
 		@Bean
 		@Conditional(OnEntityCondition.class)
-		ScheduledRunsLifecycle clusterLocalScheduledRunsLifecycle(EntityNode node,
+		ScheduledRunsLifecycle clusterLocalScheduledRunsLifecycle(EntityNode node, ClusterShutdownProperties shutdown,
 				ConfigurableApplicationContext context) {
+			Binder binder = Binder.get(context.getEnvironment());
 			return new ScheduledRunsLifecycle(node, context,
-					() -> firstOf(context, "clusterboot.shutdown-work-timeout",
-							"spring.lifecycle.timeout-per-shutdown-phase")
-						.orElseGet(() -> new LifecycleProperties().getTimeoutPerShutdownPhase()),
-					() -> leaveTimeout(context), false);
+					WorkTimeout.of(shutdown.shutdownWorkTimeout(),
+							(name) -> binder.bind(name, Duration.class).orElse(null), context.getBeanFactory()),
+					!leaveTimeout(shutdown).isZero(), false);
 		}
 
-		private static LocalEntityLifecycle lifecycle(ShutdownStage stage, boolean enabled, EntityNode node,
-				ConfigurableApplicationContext context) {
-			return new LocalEntityLifecycle(stage, enabled, node, context, () -> leaveTimeout(context));
-		}
-
-		private static Duration leaveTimeout(ConfigurableApplicationContext context) {
-			return firstOf(context, "clusterboot.leave-timeout")
-				.orElseGet(() -> ClusterSettings.builder().build().shutdownTimeout());
-		}
-
-		private static Optional<Duration> firstOf(ConfigurableApplicationContext context, String... properties) {
-			return Stream.of(properties)
-				.map((name) -> Binder.get(context.getEnvironment()).bind(name, Duration.class))
-				.filter(BindResult::isBound)
-				.map(BindResult::get)
-				.findFirst();
+		private static Duration leaveTimeout(ClusterShutdownProperties shutdown) {
+			return Objects.requireNonNullElseGet(shutdown.leaveTimeout(),
+					() -> ClusterSettings.builder().build().shutdownTimeout());
 		}
 
 	}

@@ -64,11 +64,14 @@ class WorkAtShutdownTests {
 	}
 
 	@Test
-	void aCustomizerSetsTheTimeoutToo() {
+	void aCustomizerSetsOnlyTheTimeToLeave() {
 		GuardedApplication.runner()
 			.withBean(ClusterSettingsCustomizer.class,
 					() -> (settings) -> settings.shutdownTimeout(Duration.ofSeconds(4)))
-			.run((context) -> assertThat(context.getBean(ShutdownSequence.class).workTimeout()).hasSeconds(4));
+			.run((context) -> {
+				assertThat(context.getBean(ShutdownSequence.class).timeout()).hasSeconds(4);
+				assertThat(context.getBean(ShutdownSequence.class).workTimeout()).hasSeconds(30);
+			});
 	}
 
 	@Tag("slow")

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.feature.ShutdownStage;
@@ -31,7 +30,7 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 
 	private final ConfigurableApplicationContext context;
 
-	private final Supplier<Duration> timeout;
+	private final Duration timeout;
 
 	private volatile boolean running;
 
@@ -40,7 +39,7 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 	 * @param enabled whether it passivates the entities when it stops
 	 */
 	public LocalEntityLifecycle(ShutdownStage stage, boolean enabled, EntityNode node,
-			ConfigurableApplicationContext context, Supplier<Duration> timeout) {
+			ConfigurableApplicationContext context, Duration timeout) {
 		this.stage = stage;
 		this.enabled = enabled;
 		this.node = node;
@@ -94,7 +93,7 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 			return;
 		}
 		EntityRuntime runtime = this.node.runtime();
-		Duration limit = this.timeout.get();
+		Duration limit = this.timeout;
 		Runnable next = new ApplicationExecutors(this.context.getBeanFactory()).afterNewTasks(callback);
 		boolean last = this.stage == ShutdownStage.ENTITIES;
 		Consumer<Duration> onLate = last ? runtime::abort : runtime::onRetiringLate;

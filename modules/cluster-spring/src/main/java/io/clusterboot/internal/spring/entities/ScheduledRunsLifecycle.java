@@ -1,12 +1,9 @@
 package io.clusterboot.internal.spring.entities;
 
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.entities.EntityRuntime;
@@ -35,24 +32,25 @@ public final class ScheduledRunsLifecycle implements SmartLifecycle, Application
 
 	private final Supplier<Duration> workTimeout;
 
-	private final Supplier<Duration> leaveTimeout;
+	private final boolean graceful;
 
 	private final boolean handsOver;
 
 	private volatile boolean running;
 
-	private volatile @Nullable Long closedAtNanos;
+	private volatile @Nullable CompletableFuture<Void> endAtClose;
 
 	/**
 	 * Creates the lifecycle.
+	 * @param graceful whether the present runs get their time
 	 * @param handsOver whether other members take the ids at once when the context closes
 	 */
 	public ScheduledRunsLifecycle(EntityNode node, ConfigurableApplicationContext context,
-			Supplier<Duration> workTimeout, Supplier<Duration> leaveTimeout, boolean handsOver) {
+			Supplier<Duration> workTimeout, boolean graceful, boolean handsOver) {
 		this.node = node;
 		this.context = context;
 		this.workTimeout = workTimeout;
-		this.leaveTimeout = leaveTimeout;
+		this.graceful = graceful;
 		this.handsOver = handsOver;
 	}
 
@@ -66,9 +64,8 @@ public final class ScheduledRunsLifecycle implements SmartLifecycle, Application
 			this.node.runtime().startRuns();
 		}
 		else if (event instanceof ContextClosedEvent) {
-			this.closedAtNanos = System.nanoTime();
-			CompletableFuture<Void> unused = this.node.runtime().stopRuns();
-			if (this.handsOver) {
+			this.endAtClose = endRuns();
+			if (this.graceful && this.handsOver) {
 				this.node.runtime().handOverScheduled();
 			}
 		}
@@ -88,24 +85,27 @@ public final class ScheduledRunsLifecycle implements SmartLifecycle, Application
 	@Override
 	public void stop() {
 		this.running = false;
-		Duration leave = this.leaveTimeout.get();
-		if (!this.node.hosts() || leave.isZero()) {
-			return;
+		if (this.node.hosts() && this.graceful) {
+			Objects.requireNonNullElseGet(this.endAtClose, this::endRuns).join();
 		}
-		// a run gets no less than a call, which has the two stages of the entities
-		Duration limit = Collections.max(List.of(this.workTimeout.get(), leave.multipliedBy(2)));
-		Long closedAt = this.closedAtNanos;
-		Duration left = (closedAt != null) ? limit.minusNanos(System.nanoTime() - closedAt) : limit;
+	}
+
+	/**
+	 * The interrupt does not wait for {@link #stop()}, as earlier phases wait for the
+	 * runs too.
+	 * @return completes when the present runs have ended or are interrupted
+	 */
+	private CompletableFuture<Void> endRuns() {
 		EntityRuntime runtime = this.node.runtime();
-		try {
-			runtime.stopRuns().get(left.toMillis(), TimeUnit.MILLISECONDS);
+		CompletableFuture<Void> ended = runtime.stopRuns();
+		if (!this.graceful) {
+			return ended;
 		}
-		catch (TimeoutException | ExecutionException ex) {
+		Duration limit = this.workTimeout.get();
+		return ended.copy().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally((late) -> {
 			runtime.interruptRuns(limit);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
+			return null;
+		});
 	}
 
 	@Override
