@@ -16,10 +16,9 @@ import org.jspecify.annotations.Nullable;
  * that alternate therefore never refill it.
  * <p>
  * The configuration version of Bucket4j holds what this needs: a tag in the first byte,
- * the highest capacity in 32 bits, and a hash of the route's last limit in 24 bits. An
- * owner without this class compares versions as numbers, so it applies a raised capacity
- * once and refills nothing. The tag is below each version of an application, which
- * therefore wins. So does {@code replaceConfiguration}, until the route's limit changes.
+ * the highest capacity in 32 bits, and a hash of the route's last limit in 24 bits. The
+ * tag is below each version of an application, which therefore wins. So does
+ * {@code replaceConfiguration}, until the route's limit changes.
  */
 final class RouteVersions {
 

@@ -390,8 +390,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 			// The change has happened, so a failure of the call would mislead its caller
 			this.notices.warn("messaging.eviction-unsent",
 					"Eviction does not reach the other members: cache '" + message.cache() + "'. " + ex.getMessage()
-							+ ". This node asks them to clear their caches instead. A member that it cannot reach, "
-							+ "or of an earlier version, may serve the old value until it expires. "
+							+ ". This node asks them to clear their caches instead. A member that it cannot reach "
+							+ "may serve the old value until it expires. "
 							+ "Finish work that writes before the node leaves.");
 		}
 	}

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Comparisons {
 
-	/** Matches no value. A node of 0.1.0-M4 would ignore {@link ValueHash#NONE}. */
-	private static final String UNKNOWN = "?";
-
 	/** Keys share the slots, so a collision delays an eviction until the bound. */
 	private static final int SLOTS = 128;
 
@@ -65,32 +62,25 @@ final class Comparisons {
 	private String hashOf(@Nullable Object value) {
 		String small = ValueHash.of(value);
 		String hash = small.equals(ValueHash.NONE) ? QuickHash.forValues().of(value) : small;
-		if (!hash.equals(ValueHash.NONE)) {
-			return hash;
-		}
-		if (this.others.canRace()) {
+		if (hash.equals(ValueHash.NONE) && this.others.canRace()) {
 			this.local.notices
 				.warnOnce("messaging.cache-put-uncompared", this.name, "A put after a miss counts as a write: cache '"
 						+ this.name
 						+ "'. Its value is too large or not readable, so the other members cannot compare it, and load "
 						+ "the key again. If such puts only load, add the cache to clusterboot.cache.assume.put-is-load.");
 		}
-		return UNKNOWN;
+		return hash;
 	}
 
 	private static boolean matches(String hash, @Nullable Object value) {
-		return !hash.equals(UNKNOWN) && !hash.equals(ValueHash.NONE) && hash
+		return !hash.equals(ValueHash.NONE) && hash
 			.equals(hash.startsWith(QuickHash.PREFIX) ? QuickHash.forValues().of(value) : ValueHash.of(value));
 	}
 
 	void onMessage(Comparison comparison) {
 		String text = comparison.key();
 		Predicate<@Nullable Object> same = (held) -> matches(comparison.hash(), held);
-		if (text.equals(CacheMessage.ALL_KEYS)) {
-			// A node of 0.1.0-M3 has no fingerprints
-			this.local.review(this.local::clear);
-		}
-		else if (KeySearch.isFingerprint(text)) {
+		if (KeySearch.isFingerprint(text)) {
 			this.search.evictUnless(text, same);
 		}
 		else {

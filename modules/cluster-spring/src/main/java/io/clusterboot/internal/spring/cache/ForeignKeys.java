@@ -14,16 +14,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drops the entries of one cache that an eviction may have missed, because its member
  * builds keys in another way. A writer sends its {@link KeyUse} before its evictions. An
- * unfamiliar key clears the whole cache if the writer is too old to send that, if code
- * builds the keys, or if replicas differ in their version. Either happens once in a
- * bound.
+ * unfamiliar key clears the whole cache if none has arrived recently, as just after this
+ * member has subscribed, if code builds the keys, or if replicas differ in their version.
+ * Either happens once in a bound.
  */
 final class ForeignKeys {
 
-	/**
-	 * Begins the formats that are a {@link KeyUse}, which a released member takes for
-	 * those of another application.
-	 */
+	/** Begins the formats that are a {@link KeyUse}. */
 	private static final String USE = "use ";
 
 	/** Half of the shortest bound, for which a receiver keeps a {@link KeyUse}. */

@@ -20,8 +20,6 @@ import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.serving.MemberKind;
 import io.clusterboot.internal.sharing.Question;
 import io.clusterboot.messaging.Messenger;
-import io.clusterboot.messaging.UndeliveredException;
-import io.clusterboot.messaging.UndeliveredException.Reason;
 
 /**
  * Warns of a member that keeps a cache without listing it, and so sends no evictions.
@@ -82,11 +80,7 @@ final class UnlistedOnMembers {
 		Question.CACHE.ask(member.id(), cache, this.messenger, TIMEOUT).whenComplete((findings, failure) -> {
 			if (failure != null || findings.isEmpty()) {
 				Loggers.MESSAGING.debug("No answer about cache '{}' from {}", cache, member.address(), failure);
-				// An earlier version has no handler
-				if (failure == null || !(failure.getCause() instanceof UndeliveredException lost
-						&& lost.reason() == Reason.NO_HANDLER)) {
-					done.remove(cache);
-				}
+				done.remove(cache);
 			}
 			else if (findings.get(0).state().equals(CacheFindings.UNSHARED)) {
 				Loggers.MESSAGING

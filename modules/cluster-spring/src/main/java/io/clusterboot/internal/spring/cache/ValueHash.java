@@ -33,8 +33,8 @@ import org.springframework.core.NativeDetector;
 /**
  * A hash of all that a cached value contains, by which members find that their values are
  * the same. It reads fields, because {@code equals} may compare only an id, and a getter
- * may load from the database. Released members compute the same hash, so it serves all
- * values within its limits, and {@link QuickHash} the others.
+ * may load from the database. All members must compute the same hash: this one for a
+ * value within its limits, and a {@link QuickHash} for the others.
  */
 final class ValueHash {
 

@@ -44,9 +44,9 @@ record DeclaredType(Type written, Type resolved) {
 	}
 
 	/**
-	 * Chooses the codec. Members of commit 439da3da choose it by the written type, so a
-	 * {@code String} in place of a type variable travels as JSON. That choice stays
-	 * wherever the value arrives with it.
+	 * Chooses the codec, which both sides must do alike. The written type decides
+	 * wherever the value arrives with its codec, so a {@code String} in place of a type
+	 * variable travels as JSON.
 	 */
 	MessageCodec codec(Codecs codecs) {
 		if (this.written.equals(this.resolved)) {

@@ -69,7 +69,7 @@ final class ExactJsonCodec implements MessageCodec {
 
 	private static final JsonInclude.Value ALL = JsonInclude.Value.construct(Include.ALWAYS, Include.ALWAYS);
 
-	/** Ends the standard JSON. Earlier versions skip it, as white space. */
+	/** Ends the standard JSON. A parser skips it, as white space. */
 	private static final byte STANDARD = '\t';
 
 	private static final String REMEDY = ". Declare the exact type of the field and a format that keeps its value, "
@@ -187,10 +187,9 @@ final class ExactJsonCodec implements MessageCodec {
 		String name = GenericTypes.erase(type).getName();
 		try {
 			byte[] json = writer.encode(payload, type);
-			// Earlier versions read the standard JSON in this way, so that must not fail
-			Object copy = read(json, type);
-			if (writer != this.usual && writer != this.complete) {
-				copy = writer.read(json, type);
+			boolean standard = writer != this.usual && writer != this.complete;
+			Object copy = standard ? writer.read(json, type) : read(json, type);
+			if (standard) {
 				json = Arrays.copyOf(json, json.length + 1);
 				json[json.length - 1] = STANDARD;
 			}

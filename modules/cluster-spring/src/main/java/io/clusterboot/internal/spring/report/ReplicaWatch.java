@@ -27,7 +27,7 @@ import org.springframework.context.SmartLifecycle;
  * Fails a strict start, and logs each item once as soon as there is a second replica.
  * <p>
  * The application of a member has the name of the cluster, which is the default, unless
- * its metadata says otherwise. Members of the first release never say so.
+ * its metadata says otherwise.
  */
 public final class ReplicaWatch implements SmartLifecycle {
 

@@ -29,8 +29,6 @@ class RouteVersionsTests {
 
 	private long nanos;
 
-	private boolean releasedOwner;
-
 	@Test
 	void aLoweredLimitAppliesAtOnce() {
 		take(perHour(100), 10);
@@ -61,12 +59,11 @@ class RouteVersionsTests {
 	}
 
 	@Test
-	void alternatingLimitsAdmitNoMoreThanTheHigherOneOnOldAndNewOwners() {
+	void alternatingLimitsAdmitNoMoreThanTheHigherOne() {
 		long seed = Long.getLong("routes.seed", 1);
 		Random random = new Random(seed);
 		long admitted = 0;
 		for (int second = 0; second < 3600; second++) {
-			this.releasedOwner = random.nextBoolean();
 			admitted += take(perHour(random.nextBoolean() ? 5 : 100), 1 + random.nextInt(3));
 			pass(Duration.ofSeconds(1));
 		}
@@ -74,11 +71,11 @@ class RouteVersionsTests {
 	}
 
 	@Test
-	void aBucketOfAReleasedMemberKeepsItsTokensAndStaysUsableForIt() {
-		assertThat(takeAsReleased(perHour(100), 98)).isEqualTo(98);
+	void aBucketWithoutAVersionKeepsItsTokensAndStaysUsableWithoutOne() {
+		assertThat(takeWithoutVersion(perHour(100), 98)).isEqualTo(98);
 		assertThat(take(perHour(5), 1)).isEqualTo(1);
 		assertThat(take(perHour(100), 0)).isZero();
-		assertThat(takeAsReleased(perHour(100), ALL)).isEqualTo(1);
+		assertThat(takeWithoutVersion(perHour(100), ALL)).isEqualTo(1);
 	}
 
 	@Test
@@ -118,15 +115,14 @@ class RouteVersionsTests {
 		return (Long) result.getData();
 	}
 
-	private long takeAsReleased(Bandwidth limit, long tokens) {
+	private long takeWithoutVersion(Bandwidth limit, long tokens) {
 		return (Long) execute(new CreateInitialStateAndExecuteCommand<>(configuration(limit),
 				new ConsumeAsMuchAsPossibleCommand(tokens)))
 			.getData();
 	}
 
 	private CommandResult<?> execute(RemoteCommand<?> command) {
-		return this.releasedOwner ? command.execute(this.bucket, this.nanos)
-				: RouteVersions.execute(command, this.bucket, this.nanos);
+		return RouteVersions.execute(command, this.bucket, this.nanos);
 	}
 
 	private static BucketConfiguration configuration(Bandwidth limit) {

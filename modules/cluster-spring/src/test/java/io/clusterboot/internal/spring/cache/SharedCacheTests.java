@@ -298,7 +298,7 @@ class SharedCacheTests {
 	}
 
 	@Test
-	void unfamiliarKeyOfAReleasedMemberClearsTheCache() {
+	void unfamiliarKeyWithoutAKeyUseClearsTheCache() {
 		this.two.load("nail", "old");
 		this.two.shared.onMessage(new CacheMessage.Invalidation("prices", new KeyCodec().encode(7L).orElseThrow()));
 		pass(BOUND);
