@@ -57,7 +57,7 @@ The server-side apply of Helm 4 refuses duplicates. A replaced variable stays un
 {{/* The variables that the chart sets. */}}
 {{- define "cluster-boot.ownEnv" -}}
 {{- $cluster := .Release.Name }}
-{{- $secret := .Values.secret | default dict }}
+{{- $secret := .Values.secret }}
 {{- $certificates := include "cluster-boot.usesCertificates" . }}
 {{- $lease := eq .Values.topology "deployment" }}
 {{- $seed := ternary (print $cluster "-lighthouse") $cluster (eq .Values.topology "lighthouses") -}}
@@ -84,7 +84,7 @@ The server-side apply of Helm 4 refuses duplicates. A replaced variable stays un
 {{- end }}
 {{- if $secret.name }}
 - name: CLUSTERBOOT_SECURITY_SECRET
-  valueFrom: { secretKeyRef: { name: {{ quote $secret.name }}, key: {{ $secret.key | default "secret" | quote }} } }
+  valueFrom: { secretKeyRef: { name: {{ quote $secret.name }}, key: {{ quote $secret.key }} } }
 {{- range $i, $key := $secret.acceptedKeys }}
 - name: CLUSTERBOOT_SECURITY_ACCEPTEDSECRETS_{{ $i }}
   valueFrom: { secretKeyRef: { name: {{ quote $secret.name }}, key: {{ quote $key }} } }

@@ -16,7 +16,7 @@ spec:
   serviceName: {{ $cluster }}-nodes
   podManagementPolicy: Parallel
   {{- else }}
-  {{- $update := .Values.rollingUpdate | default dict | deepCopy }}
+  {{- $update := deepCopy .Values.rollingUpdate }}
   {{- if not (hasKey $update "maxUnavailable") }}
   {{- /* Without a surge, no successor can start first. */}}
   {{- $surges := not (has (toString $update.maxSurge) (list "0" "0%")) }}

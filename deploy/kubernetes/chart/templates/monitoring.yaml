@@ -1,4 +1,4 @@
-{{- $operator := .Values.prometheusOperator | default dict }}
+{{- $operator := .Values.prometheusOperator }}
 {{- if $operator.enabled -}}
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor

@@ -1,4 +1,4 @@
-{{- $policy := .Values.networkPolicy | default dict -}}
+{{- $policy := .Values.networkPolicy -}}
 apiVersion: v1
 kind: Service
 metadata:
@@ -27,7 +27,7 @@ spec:
     # Members call the addresses of pods, which a sidecar routes only for the ports of a headless service.
     - { name: grpc, port: {{ . }}, appProtocol: tcp }
     {{- end }}
-{{- if dig "enabled" true $policy }}
+{{- if $policy.enabled }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

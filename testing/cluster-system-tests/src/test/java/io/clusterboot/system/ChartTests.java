@@ -235,6 +235,8 @@ class ChartTests {
 			timeoutFactor=4,env[0].name=CLUSTERBOOT_TIMEOUT_FACTOR      | set the same property
 			grpcPort=7946                                               | grpcPort
 			prometheusOperator.labels.release=stack                     | prometheusOperator.enabled is false
+			networkPolicy=null                                          | networkPolicy
+			networkPolicy.enabled=null                                  | enabled
 			networkPolicy.istio=true                                    | istio
 			networkPolicy.extraIngress[0].form[0].ipBlock.cidr=::1/128  | form
 			networkPolicy.enabled=false,networkPolicy.istioAmbient=true | networkPolicy.enabled is false
