@@ -1,18 +1,14 @@
 package io.clusterboot.lighthouse;
 
-import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
-import org.jspecify.annotations.Nullable;
+import io.clusterboot.spring.OnEachMember;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.context.SmartLifecycle;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
@@ -20,11 +16,11 @@ import org.springframework.stereotype.Component;
  * A normal change takes less time, so an operator may have to act.
  */
 @Component
-class AgreementMonitor implements SmartLifecycle {
+class AgreementMonitor {
 
 	private static final Logger logger = LoggerFactory.getLogger(AgreementMonitor.class);
 
-	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+	private static final long CHECK_INTERVAL_SECONDS = 5;
 
 	/** The first warning follows after 30 s without agreement. */
 	static final int CHECKS_BEFORE_REPORT = 6;
@@ -34,14 +30,14 @@ class AgreementMonitor implements SmartLifecycle {
 
 	private final Cluster cluster;
 
-	private @Nullable ScheduledExecutorService scheduler;
-
 	private int checksWithoutAgreement;
 
 	AgreementMonitor(Cluster cluster) {
 		this.cluster = cluster;
 	}
 
+	@OnEachMember
+	@Scheduled(initialDelay = CHECK_INTERVAL_SECONDS, fixedDelay = CHECK_INTERVAL_SECONDS, timeUnit = TimeUnit.SECONDS)
 	void check() {
 		ClusterState state = this.cluster.state();
 		if (!state.agreed() && state.clusterId() != null && !state.isPrimary()) {
@@ -56,7 +52,7 @@ class AgreementMonitor implements SmartLifecycle {
 				logger.warn(
 						"No agreement for {} s, so no member can be added or removed: {}. "
 								+ "Check the logs of the named members, and the network to them",
-						this.checksWithoutAgreement * CHECK_INTERVAL.toSeconds(), String.join("; ", state.blockedBy()));
+						this.checksWithoutAgreement * CHECK_INTERVAL_SECONDS, String.join("; ", state.blockedBy()));
 			}
 			return;
 		}
@@ -64,29 +60,6 @@ class AgreementMonitor implements SmartLifecycle {
 			logger.info("Agreement reached again: {} members", state.members().size());
 		}
 		this.checksWithoutAgreement = 0;
-	}
-
-	@Override
-	@SuppressWarnings("FutureReturnValueIgnored") // The task ends with its executor.
-	public synchronized void start() {
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("agreement-monitor-");
-		threads.setDaemon(true);
-		this.scheduler = Executors.newSingleThreadScheduledExecutor(threads);
-		this.scheduler.scheduleWithFixedDelay(this::check, CHECK_INTERVAL.toMillis(), CHECK_INTERVAL.toMillis(),
-				TimeUnit.MILLISECONDS);
-	}
-
-	@Override
-	public synchronized void stop() {
-		if (this.scheduler != null) {
-			this.scheduler.shutdown();
-			this.scheduler = null;
-		}
-	}
-
-	@Override
-	public synchronized boolean isRunning() {
-		return this.scheduler != null;
 	}
 
 }

@@ -12,12 +12,14 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.scheduling.annotation.EnableScheduling;
 
 /**
  * An application that is only a seed node: other nodes join the cluster through its fixed
  * address. It starts a web server only if {@code server.port} is set.
  */
 @SpringBootApplication
+@EnableScheduling
 public class LighthouseApplication {
 
 	public static void main(String[] args) {

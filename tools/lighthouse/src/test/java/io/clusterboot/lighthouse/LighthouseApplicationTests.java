@@ -18,6 +18,7 @@ import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -55,6 +56,16 @@ class LighthouseApplicationTests {
 		try (ConfigurableApplicationContext context = application.run("--clusterboot.port=0")) {
 			assertThat(context.getBean(ClusterSettings.class).timeoutFactor()).isEqualTo(2);
 			assertThat(context.getBean(ClusterSettings.class).formerTimeoutFactor()).isEqualTo(4);
+		}
+	}
+
+	@Test
+	void watchesTheAgreement() {
+		try (ConfigurableApplicationContext context = run()) {
+			assertThat(context.getBeanProvider(ScheduledTaskHolder.class)
+				.stream()
+				.flatMap((holder) -> holder.getScheduledTasks().stream())).map(Object::toString)
+				.containsExactly(AgreementMonitor.class.getName() + ".check");
 		}
 	}
 
