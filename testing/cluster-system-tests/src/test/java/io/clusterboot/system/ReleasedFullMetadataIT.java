@@ -25,8 +25,11 @@ class ReleasedFullMetadataIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-	/** It leaves room only for the types of entities and for the HTTP port. */
-	private static final LargeMetadata FULL = new LargeMetadata(4045);
+	/**
+	 * With the flags of topics and rate limits, the member joins with 4,044 bytes. That
+	 * leaves room only for the types of entities and for the HTTP port.
+	 */
+	private static final LargeMetadata FULL = new LargeMetadata(3975);
 
 	/** The default of {@code shop.period}. */
 	private static final Duration PERIOD = Duration.ofSeconds(3);
