@@ -12,6 +12,9 @@ import java.security.spec.EdECPrivateKeySpec;
 import java.security.spec.NamedParameterSpec;
 import java.util.regex.Pattern;
 
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+
 import io.clusterboot.InvalidSettingException;
 import org.jspecify.annotations.Nullable;
 
@@ -108,18 +111,24 @@ public final class SharedSecret {
 	 */
 	public static void warmUp() {
 		try {
-			Pbkdf2.derive("warm-up", new byte[1], WARM_UP_ITERATIONS);
+			derive("warm-up", new byte[1], WARM_UP_ITERATIONS);
 		}
 		catch (GeneralSecurityException ex) {
 			throw unsupported(ex);
 		}
 	}
 
+	private static byte[] derive(String text, byte[] salt, int iterations) throws GeneralSecurityException {
+		return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+			.generateSecret(new PBEKeySpec(text.toCharArray(), salt, iterations, 256))
+			.getEncoded();
+	}
+
 	/** Derives the key pair, which takes a processor up to a second. */
 	KeyPair deriveKeys(String clusterName) {
 		try {
 			byte[] salt = (SALT_PREFIX + clusterName).getBytes(StandardCharsets.UTF_8);
-			return keysOf(Pbkdf2.derive(this.text, salt, ITERATIONS));
+			return keysOf(derive(this.text, salt, ITERATIONS));
 		}
 		catch (GeneralSecurityException ex) {
 			throw unsupported(ex);
