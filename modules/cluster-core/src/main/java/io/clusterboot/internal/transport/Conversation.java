@@ -18,7 +18,7 @@ public interface Conversation {
 	/**
 	 * Returns the {@link Envelope#weight weight} of the messages for one handler that may
 	 * be sent without {@link Envelope.Kind#CREDIT credit}. It is known once the
-	 * conversation is open, and 0 if one of the two members has no flow control.
+	 * conversation is open.
 	 */
 	int windowBytes();
 

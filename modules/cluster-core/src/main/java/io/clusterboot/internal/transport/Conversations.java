@@ -49,8 +49,8 @@ public interface Conversations {
 		/**
 		 * Accepts the conversation. Frames arrive after {@link Conversation#next}.
 		 * @param listener handles the events of the conversation
-		 * @param windowBytes the {@link Conversation#windowBytes window} to offer; 0 for
-		 * none
+		 * @param windowBytes the {@link Conversation#windowBytes window} to offer; above
+		 * 0
 		 * @return the conversation
 		 */
 		Conversation accept(Conversation.Listener listener, int windowBytes);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Another member that sends messages to this node. Passes them to their handlers, and
  * sends replies and {@link Credits} in the same conversation. It stops reading only if
- * the member sends more than its windows allow, as one without flow control does.
+ * the member sends more than its windows allow.
  */
 final class InboundPeer implements Conversation.Listener {
 
@@ -202,15 +202,14 @@ final class InboundPeer implements Conversation.Listener {
 	}
 
 	private long readLimit(Conversation open) {
-		return (open.windowBytes() > 0) ? Shares.ceilingOfWindow(open.windowBytes(), this.settings.maxPayloadBytes())
-				: this.settings.windowBytes();
+		return Shares.ceilingOfWindow(open.windowBytes(), this.settings.maxPayloadBytes());
 	}
 
 	private void report(Conversation open) {
 		this.reporting.set(false);
 		while (this.credits.isReportDue()) {
 			List<Envelope> report = this.credits.report();
-			for (int i = 0; open.windowBytes() > 0 && i < report.size(); i += CREDITS_PER_FRAME) {
+			for (int i = 0; i < report.size(); i += CREDITS_PER_FRAME) {
 				open.send(report.subList(i, Math.min(report.size(), i + CREDITS_PER_FRAME)));
 			}
 		}

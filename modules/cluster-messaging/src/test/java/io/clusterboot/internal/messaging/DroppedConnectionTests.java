@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
@@ -48,39 +47,27 @@ class DroppedConnectionTests {
 		}
 	}
 
-	/** One test for all cases, as each takes ten seconds. */
+	/** One test for both cases, as each takes ten seconds. */
 	@Test
 	@Tag("slow")
 	void aDroppedConnectionIsReplacedWithinTenSecondsAndAWorkingOneIsKept() throws Exception {
-		// an idle conversation with a current member rests, and has longer
-		List<Pair> idle = List.of(new Pair(false));
-		List<Pair> used = List.of(new Pair(true), new Pair(false));
-		List<Pair> blocked = List.of(new Pair(true), new Pair(false));
-		for (Pair pair : blocked) {
-			pair.block();
-		}
-		Nodes.await("released members were probed", () -> idle.get(0).isProbed() && used.get(1).isProbed());
-		idle.forEach((pair) -> pair.proxy.drop());
-		used.forEach((pair) -> pair.proxy.drop());
+		Pair used = new Pair();
+		Pair blocked = new Pair();
+		blocked.block();
+		used.proxy.drop();
 		long dropped = System.nanoTime();
-		List<CompletableFuture<String>> lost = used.stream().map((pair) -> pair.ask("echo")).toList();
-
-		Nodes.await("the silence is noticed",
-				() -> Stream.concat(idle.stream(), used.stream()).allMatch((pair) -> pair.closed.get() == 1));
+		CompletableFuture<String> lost = used.ask("echo");
+		Nodes.await("the silence is noticed", () -> used.closed.get() == 1);
 		assertThat(Duration.ofNanos(System.nanoTime() - dropped)).isLessThan(Duration.ofSeconds(10));
-		assertThat(lost).allSatisfy((answer) -> assertThat(answer).failsWithin(SOON)
+		assertThat(lost).failsWithin(SOON)
 			.withThrowableThat()
 			.havingCause()
 			.isInstanceOf(UndeliveredException.class)
-			.withMessageContaining("nothing arrived for 8 s"));
-		Stream.concat(idle.stream(), used.stream())
-			.forEach((pair) -> assertThat(pair.ask("echo")).succeedsWithin(SOON));
-
+			.withMessageContaining("nothing arrived for 8 s");
+		assertThat(used.ask("echo")).succeedsWithin(SOON);
 		this.gate.countDown();
-		for (Pair pair : blocked) {
-			assertThat(pair.ask("blocks")).succeedsWithin(SOON);
-			assertThat(pair.proxy.connections()).isEqualTo(1);
-		}
+		assertThat(blocked.ask("blocks")).succeedsWithin(SOON);
+		assertThat(blocked.proxy.connections()).isEqualTo(1);
 	}
 
 	@Test
@@ -161,14 +148,9 @@ class DroppedConnectionTests {
 
 		private final DroppingProxy proxy;
 
-		/**
-		 * Starts the members and opens their conversation.
-		 * @param current false for a receiver that, like a released one, has neither
-		 * heartbeats nor flow control
-		 */
-		private Pair(boolean current) throws IOException {
-			Nodes.Node receiver = this.nodes.add(Nodes.patientSettings(),
-					(conversations) -> current ? conversations : new WithoutWindow(conversations));
+		/** Starts the members and opens their conversation. */
+		private Pair() throws IOException {
+			Nodes.Node receiver = this.nodes.add(Nodes.patientSettings());
 			this.proxy = new DroppingProxy(receiver.id().address());
 			DroppedConnectionTests.this.resources.addAll(List.of(this.nodes, this.proxy));
 			this.nodes.add(Nodes.patientSettings(), (conversations) -> new Proxied(conversations, this));
@@ -179,14 +161,6 @@ class DroppedConnectionTests {
 				return null;
 			}, String.class));
 			assertThat(ask("echo")).succeedsWithin(Patience.LIMIT);
-		}
-
-		/**
-		 * Whether it has answered the first ask and three probes, so two answers have
-		 * arrived.
-		 */
-		private boolean isProbed() {
-			return this.nodes.node(0).messenger().totalTraffic().sent() >= 4;
 		}
 
 		private void block() {
@@ -249,42 +223,6 @@ class DroppedConnectionTests {
 		public void onClosed(String detail) {
 			this.listener.onClosed(detail);
 			this.closed.incrementAndGet();
-		}
-
-	}
-
-	private record WithoutWindow(Conversations conversations) implements Conversations {
-
-		@Override
-		public void serve(Acceptor acceptor) {
-			this.conversations.serve((hello, pending) -> acceptor.onConversation(hello, new PendingConversation() {
-
-				@Override
-				public Conversation accept(Conversation.Listener listener, int windowBytes) {
-					return pending.accept(listener, 0);
-				}
-
-				@Override
-				public void reject(String reason) {
-					pending.reject(reason);
-				}
-
-				@Override
-				public boolean isEnded() {
-					return pending.isEnded();
-				}
-
-			}));
-		}
-
-		@Override
-		public Conversation dial(NodeAddress address, ConversationHello hello, Conversation.Listener listener) {
-			return this.conversations.dial(address, hello, listener);
-		}
-
-		@Override
-		public boolean isEventLoopThread() {
-			return this.conversations.isEventLoopThread();
 		}
 
 	}

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.M5Wire;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.time.PeerWait;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * accepting side then sends heartbeats, which keep the connection open in firewalls, and
  * without which the {@link SilenceWatch} of the dialling side ends the conversation.
  * <p>
- * While nothing is {@link Unanswered}, a conversation rests if both sides can: the watch
- * does not tick, and heartbeats are rare.
+ * While nothing is {@link Unanswered}, a conversation rests: the watch does not tick, and
+ * heartbeats are rare.
  */
 final class GrpcConversation extends PeerStream implements Conversation, Conversations.PendingConversation {
 
@@ -35,11 +36,9 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	 */
 	static final long REST_MS = 20_000;
 
-	/** An answer to no ask, which every version ignores. Asks count from 1. */
-	private static final List<Envelope> HEARTBEAT = signal(Envelope.Kind.REPLY);
-
-	/** An ask for no handler, which every version rejects at once. */
-	private static final List<Envelope> PROBE = signal(Envelope.Kind.ASK);
+	/** An answer to no ask, as asks count from 1. */
+	private static final List<Envelope> HEARTBEAT = List
+		.of(new Envelope(Envelope.Kind.REPLY, "", "", 0, Map.of(), new byte[0]));
 
 	private static final Notices notices = new Notices();
 
@@ -60,22 +59,13 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	private volatile boolean reachable = true;
 
-	/** Whether the side that dialled has flow control. */
-	private volatile boolean flowControl;
-
-	/** Whether both sides can rest. */
-	private volatile boolean mayRest;
-
 	/** Whether the next frame was requested. Otherwise its arrival is not noticed. */
 	private volatile boolean reading;
 
 	private final Unanswered unanswered = new Unanswered();
 
-	/** Null until the conversation is open, and if this side has nothing to time. */
+	/** Null until the conversation is open. */
 	private volatile @Nullable RestingTimer timer;
-
-	/** Null until the conversation is open, and on the accepting side. */
-	private @Nullable SilenceWatch watch;
 
 	private final Timing timing;
 
@@ -105,10 +95,6 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 		this.listener = listener;
 	}
 
-	private static List<Envelope> signal(Envelope.Kind kind) {
-		return List.of(new Envelope(kind, "", "", 0, Map.of(), new byte[0]));
-	}
-
 	/**
 	 * Sends the first message of the dialling side. May be called by any thread.
 	 */
@@ -120,8 +106,8 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 				.setFrom(ValueCodec.write(hello.from()))
 				.setTo(ValueCodec.write(hello.to()))
 				.setPayloadBytes(this.ownPayloadBytes)
-				.setFlowControl(true)
-				.setMayRest(true))
+				.setFlowControl(M5Wire.FLOW_CONTROL)
+				.setMayRest(M5Wire.MAY_REST))
 			.build()
 			.toByteArray();
 		onLoop(() -> transmit(message));
@@ -129,8 +115,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	@Override
 	public Conversation accept(Listener listener, int windowBytes) {
-		this.windowBytes = this.flowControl ? windowBytes : 0;
-		this.mayRest = this.mayRest && this.windowBytes > 0;
+		this.windowBytes = windowBytes;
 		onLoop(() -> {
 			if (hasEnded()) {
 				listener.onClosed("the other side has closed the stream");
@@ -142,12 +127,10 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 				.setAccepted(Wire.ConversationAccepted.newBuilder()
 					.setPayloadBytes(this.ownPayloadBytes)
 					.setWindowBytes(this.windowBytes)
-					.setMayRest(this.mayRest))
+					.setMayRest(M5Wire.MAY_REST))
 				.build()
 				.toByteArray());
-			if (windowBytes > 0) {
-				startHeartbeats();
-			}
+			startHeartbeats();
 		});
 		return this;
 	}
@@ -185,16 +168,9 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	@Override
 	public void send(List<Envelope> envelopes) {
 		if (!hasEnded()) {
-			if (this.watch != null) {
-				take(this.watch.beforeMessages(), this.watch);
-			}
-			write(envelopes);
+			beforeWrite(envelopes);
+			transmit(this.encoder.write(envelopes));
 		}
-	}
-
-	private void write(List<Envelope> envelopes) {
-		beforeWrite(envelopes);
-		transmit(this.encoder.write(envelopes));
 	}
 
 	private void beforeWrite(List<Envelope> envelopes) {
@@ -224,26 +200,6 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 				});
 	}
 
-	/**
-	 * Without a window, the other side is of the first release, whose
-	 * {@link SilenceWatch} must see each frame.
-	 */
-	private void seekWriterIfAllowed() {
-		if (this.windowBytes > 0) {
-			seekWriter();
-		}
-	}
-
-	@Override
-	public void stopSending() {
-		onLoop(() -> {
-			if (this.watch != null) {
-				this.watch.onSendingStopped();
-			}
-			super.stopSending();
-		});
-	}
-
 	@Override
 	void beforeEnd() {
 		RestingTimer timer = this.timer;
@@ -270,7 +226,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	}
 
 	private boolean isAwake() {
-		return !this.mayRest || !this.unanswered.isEmpty();
+		return !this.unanswered.isEmpty();
 	}
 
 	private void sendHeartbeat() {
@@ -281,7 +237,6 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	/** Each frame begins the rest anew, so it ends only if a heartbeat is overdue. */
 	private void startWatch(SilenceWatch watch) {
-		this.watch = watch;
 		this.receivedAtLastTick = receivedBytes();
 		start(new RestingTimer(loop(), SilenceWatch.TICK_MS, this::isAwake, () -> onTick(watch),
 				() -> REST_MS + SilenceWatch.TICK_MS, this.unanswered::expectFrame));
@@ -294,17 +249,10 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	private void onTick(SilenceWatch watch) {
 		long received = receivedBytes();
-		take(watch.onTick(received != this.receivedAtLastTick, this.reachable), watch);
-		this.receivedAtLastTick = received;
-	}
-
-	private void take(SilenceWatch.Step step, SilenceWatch watch) {
-		switch (step) {
-			case PROBE -> write(PROBE);
-			case END -> endSilent(watch.limitSeconds());
-			case NONE -> {
-			}
+		if (watch.onTick(received != this.receivedAtLastTick, this.reachable)) {
+			endSilent(watch.limitSeconds());
 		}
+		this.receivedAtLastTick = received;
 	}
 
 	private void endSilent(long seconds) {
@@ -329,7 +277,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	@Override
 	void onMessage(byte[] message) throws MalformedFrameException {
 		if (isAccepted() && this.listener != null) {
-			seekWriterIfAllowed();
+			seekWriter();
 			onBatch(this.decoder.read(message), this.listener);
 			return;
 		}
@@ -349,10 +297,12 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	private void onAccepted(Wire.ConversationAccepted accepted) throws MalformedFrameException {
 		limitPayloads(accepted.getPayloadBytes());
 		this.windowBytes = DecodingLimits.atMost(accepted.getWindowBytes(), Integer.MAX_VALUE, "The window");
-		this.mayRest = accepted.getMayRest() && this.windowBytes > 0;
-		seekWriterIfAllowed();
+		if (this.windowBytes == 0) {
+			throw new MalformedFrameException("The conversation must have a window");
+		}
+		seekWriter();
 		accept();
-		startWatch(new SilenceWatch(this.windowBytes > 0, this.timing));
+		startWatch(new SilenceWatch(this.timing));
 	}
 
 	private void onBatch(List<Envelope> batch, Listener listener) {
@@ -362,12 +312,10 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 		}
 		else {
 			this.unanswered.onAnswers(batch);
+			// heartbeats are not for the listener
+			batch.removeIf((answer) -> answer.correlation() == 0);
 		}
 		wake();
-		// the answer to a probe may share its frame with other answers
-		if (this.watch != null && batch.removeIf((answer) -> answer.correlation() == 0)) {
-			this.watch.onHeartbeat();
-		}
 		if (batch.isEmpty()) {
 			next();
 		}
@@ -383,8 +331,6 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 		}
 		Wire.ConversationHello wire = first.getHello();
 		limitPayloads(wire.getPayloadBytes());
-		this.flowControl = wire.getFlowControl();
-		this.mayRest = wire.getMayRest();
 		ConversationHello hello = new ConversationHello(ValueCodec.read(wire.getClusterId()),
 				ValueCodec.read(wire.getFrom()), ValueCodec.read(wire.getTo()));
 		this.introduced = true;

@@ -40,7 +40,7 @@ final class Unanswered {
 	private static int countAsksAndAnswers(List<Envelope> envelopes) {
 		int count = 0;
 		for (Envelope envelope : envelopes) {
-			// heartbeats and probes have no correlation
+			// heartbeats have no correlation
 			if (envelope.kind() != Envelope.Kind.TELL && envelope.kind() != Envelope.Kind.CREDIT
 					&& envelope.correlation() != 0) {
 				count++;

@@ -441,17 +441,15 @@ class DirectWriterTests {
 	@Test
 	@Tag("slow")
 	@Tag("patient")
-	void leavesTheWritingToGrpcIfDisabledOrWithAMemberOfTheFirstRelease() throws Exception {
-		try (Talk disabled = talk(false); Talk first = talk(false).open(0)) {
-			disabled.dialling.transport.disableDirectWrites();
-			disabled.open(WINDOW);
-			for (Talk talk : List.of(disabled, first)) {
-				for (int number = 2; number < 50; number++) {
-					talk.dialling.send(message(number, 1));
-					talk.accepting.expect(message(number, 1));
-				}
-				assertThat(talk.dialling.direct).hasValue(0);
+	void leavesTheWritingToGrpcIfDisabled() throws Exception {
+		try (Talk talk = talk(false)) {
+			talk.dialling.transport.disableDirectWrites();
+			talk.open(WINDOW);
+			for (int number = 2; number < 50; number++) {
+				talk.dialling.send(message(number, 1));
+				talk.accepting.expect(message(number, 1));
 			}
+			assertThat(talk.dialling.direct).hasValue(0);
 		}
 	}
 

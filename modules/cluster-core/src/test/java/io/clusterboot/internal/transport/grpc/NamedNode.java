@@ -42,7 +42,7 @@ final class NamedNode implements AutoCloseable {
 		this.runtime = new ClusterRuntime(settings, this.transport);
 		this.transport.conversations().serve((hello, conversation) -> {
 			if (hello.to().equals(id())) {
-				conversation.accept(new Outcome(new CompletableFuture<>()), 0);
+				conversation.accept(new Outcome(new CompletableFuture<>()), 1024);
 			}
 			else {
 				conversation.reject("this is " + id());

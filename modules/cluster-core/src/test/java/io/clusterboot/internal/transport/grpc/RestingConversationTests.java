@@ -42,7 +42,7 @@ class RestingConversationTests {
 
 	@Test
 	void idleConversationCostsOneHeartbeatInTwentySeconds() {
-		open(true);
+		open();
 		this.dialling.send(Kind.TELL, 0);
 		this.dialling.send(Kind.ASK, 1);
 		pass(1);
@@ -57,17 +57,17 @@ class RestingConversationTests {
 	}
 
 	@Test
-	void releasedMemberGetsAHeartbeatEveryTwoSeconds() {
-		open(false);
-		int frames = this.accepting.frames;
-		pass(200);
-		assertThat(this.accepting.frames - frames).isEqualTo(100);
-		assertThat(secondsUntilADropIsNoticed()).isLessThanOrEqualTo(10);
+	void bothSidesStateWhatANodeOfM5Expects() throws InvalidProtocolBufferException {
+		open();
+		Wire.ConversationHello hello = Wire.MessageBatch.parseFrom(this.dialling.first).getHello();
+		assertThat(hello.getFlowControl()).isTrue();
+		assertThat(hello.getMayRest()).isTrue();
+		assertThat(Wire.MessageBatch.parseFrom(this.accepting.first).getAccepted().getMayRest()).isTrue();
 	}
 
 	@Test
 	void messageIsConfirmedAndItsLossIsNoticedWithinTenSeconds() {
-		open(true);
+		open();
 		for (int i = 0; i < 30; i++) {
 			this.dialling.send(Kind.TELL, 0);
 			pass(13);
@@ -79,7 +79,7 @@ class RestingConversationTests {
 
 	@Test
 	void openAskKeepsBothSidesAwake() {
-		open(true);
+		open();
 		this.dialling.send(Kind.ASK, 1);
 		pass(100);
 		assertThat(secondsUntilADropIsNoticed()).isBetween(6, 10);
@@ -87,7 +87,7 @@ class RestingConversationTests {
 
 	@Test
 	void dropAtRestIsNoticedWithinThirtySeconds() {
-		open(true);
+		open();
 		pass(50);
 		int frames = this.accepting.frames;
 		while (this.accepting.frames == frames) {
@@ -98,7 +98,7 @@ class RestingConversationTests {
 
 	@Test
 	void memberThatDoesNotReadKeepsItsConversation() {
-		open(true);
+		open();
 		this.accepting.reads = false;
 		for (int i = 0; i < 10; i++) {
 			this.dialling.send(Kind.TELL, 0);
@@ -109,7 +109,7 @@ class RestingConversationTests {
 
 	@Test
 	void largeMessageMayTakeLong() {
-		open(true);
+		open();
 		pass(10);
 		this.dialling.send(Kind.TELL, 0);
 		this.accepting.arrived.clear();
@@ -120,7 +120,7 @@ class RestingConversationTests {
 		assertThat(this.dialling.closed).isNull();
 	}
 
-	private void open(boolean mayRest) {
+	private void open() {
 		this.time.freezeTime();
 		// Timers fall on multiples of their interval, so each run needs the same phase.
 		long period = TimeUnit.MILLISECONDS.toNanos(GrpcConversation.REST_MS);
@@ -136,20 +136,7 @@ class RestingConversationTests {
 		this.accepting.stream.started(1000);
 		NodeId node = new NodeId(new NodeAddress("127.0.0.1", 1), 1);
 		this.dialling.stream.introduce(new ConversationHello(new ClusterId(1, 1), node, node));
-		if (!mayRest) {
-			this.accepting.arrived.add(asReleased(this.accepting.arrived.remove()));
-		}
 		deliver();
-	}
-
-	private static byte[] asReleased(byte[] hello) {
-		try {
-			Wire.MessageBatch.Builder batch = Wire.MessageBatch.parseFrom(hello).toBuilder();
-			return batch.setHello(batch.getHello().toBuilder().clearMayRest()).build().toByteArray();
-		}
-		catch (InvalidProtocolBufferException ex) {
-			throw new AssertionError(ex);
-		}
 	}
 
 	private int secondsUntilADropIsNoticed() {
@@ -200,6 +187,8 @@ class RestingConversationTests {
 
 		private boolean reads = true;
 
+		private byte[] first;
+
 		private int frames;
 
 		private long bytes;
@@ -223,7 +212,7 @@ class RestingConversationTests {
 
 		@Override
 		public void send(byte[] message) {
-			this.frames++;
+			this.first = (this.frames++ == 0) ? message : this.first;
 			if (!RestingConversationTests.this.dropped) {
 				this.other.arrived.add(message);
 			}

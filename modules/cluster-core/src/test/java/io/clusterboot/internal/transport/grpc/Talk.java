@@ -165,8 +165,7 @@ final class Talk implements AutoCloseable {
 
 		@Override
 		public void onMessages(List<Envelope> envelopes) {
-			// without the probes for a member of the first release
-			envelopes.stream().filter((message) -> message.correlation() != 0).forEach(this.received::add);
+			this.received.addAll(envelopes);
 			conversation().next();
 		}
 
