@@ -46,14 +46,6 @@ final class PeerConnection {
 	 */
 	private static final long NAME_VALID_NANOS = TimeUnit.MILLISECONDS.toNanos(Pacing.REST.ms());
 
-	/**
-	 * Each stream may end with a reset, and too many of those end the connection. The
-	 * period of the other side may overlap two of this side.
-	 */
-	private static final int STREAMS_PER_PERIOD = PortListener.MAX_RESETS / 2;
-
-	private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(PortListener.RESETS_WINDOW_SECONDS);
-
 	/** For this time after a sign of life, a peer that does not answer is slow. */
 	private static final PeerWait RECENT = PeerWait.LINK;
 
@@ -76,11 +68,7 @@ final class PeerConnection {
 
 	private final long createdNanos = System.nanoTime();
 
-	private long periodStartNanos = this.createdNanos;
-
 	private @Nullable Silence silence;
-
-	private int streamsInPeriod;
 
 	private int streams;
 
@@ -147,12 +135,7 @@ final class PeerConnection {
 
 	/** Returns a further use; null if the connection is retired. */
 	synchronized @Nullable Handle tryUse() {
-		long now = System.nanoTime();
-		if (now - this.periodStartNanos >= PERIOD_NANOS) {
-			this.periodStartNanos = now;
-			this.streamsInPeriod = 0;
-		}
-		if (!takesStream(now)) {
+		if (!takesStream(System.nanoTime())) {
 			retire();
 		}
 		return this.retired ? null : use();
@@ -164,13 +147,11 @@ final class PeerConnection {
 			return state != ConnectivityState.TRANSIENT_FAILURE;
 		}
 		return state == ConnectivityState.READY && this.streams < PortListener.MAX_STREAMS
-				&& this.streamsInPeriod < STREAMS_PER_PERIOD
 				&& (this.streams > 0 || !this.route.isByName() || now - this.answeredNanos < NAME_VALID_NANOS);
 	}
 
 	private Handle use() {
 		this.streams++;
-		this.streamsInPeriod++;
 		if (this.idleTimeout != null) {
 			this.idleTimeout.cancel(false);
 		}

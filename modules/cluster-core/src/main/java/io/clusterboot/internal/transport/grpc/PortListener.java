@@ -52,13 +52,7 @@ record PortListener(EventLoopGroup loops, @Nullable SslContext tls, UnverifiedCo
 	 */
 	private static final int MAX_SHARED_STREAMS = UnverifiedConnections.MAX_CONNECTIONS_PER_HOST * MAX_STREAMS;
 
-	/**
-	 * The cancelled streams that one node may cause in a window. Releases up to 0.1.0-M4
-	 * close its connection after more.
-	 */
-	static final int MAX_RESETS = 200;
-
-	static final int RESETS_WINDOW_SECONDS = 30;
+	private static final int RESETS_WINDOW_SECONDS = 30;
 
 	/**
 	 * Starts to listen.
