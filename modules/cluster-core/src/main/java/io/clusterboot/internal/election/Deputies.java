@@ -3,7 +3,6 @@ package io.clusterboot.internal.election;
 import java.util.List;
 import java.util.function.Predicate;
 
-import io.clusterboot.Capability;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
@@ -62,8 +61,7 @@ final class Deputies {
 			.stream()
 			.filter((record) -> record.status() == MemberStatus.UP)
 			.map(MemberRecord::id)
-			.filter((id) -> !id.equals(this.membership.self()) && condition.test(id)
-					&& this.membership.supports(id, Capability.SUCCESSION))
+			.filter((id) -> !id.equals(this.membership.self()) && condition.test(id))
 			.limit(MOST)
 			.toList();
 	}

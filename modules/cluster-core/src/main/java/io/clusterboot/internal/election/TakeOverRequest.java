@@ -1,6 +1,5 @@
 package io.clusterboot.internal.election;
 
-import io.clusterboot.Capability;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.agreement.Leader;
 import io.clusterboot.internal.protocol.Frame;
@@ -49,7 +48,7 @@ public final class TakeOverRequest {
 		if (this.membership.self().equals(candidate)) {
 			this.keys.takeOver(now);
 		}
-		else if (candidate != null && this.membership.supports(candidate, Capability.SUCCESSION)) {
+		else if (candidate != null) {
 			send(candidate, now);
 		}
 	}

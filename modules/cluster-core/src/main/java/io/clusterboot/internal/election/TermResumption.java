@@ -37,9 +37,8 @@ final class TermResumption {
 			return support.leads() ? Decision.CONTINUE : Decision.WAIT;
 		}
 		// Each other term needs one vote of this quorum, and none of these has counted
-		// for another term since the lapse. A node of the first release does not tell.
-		List<NodeId> loyal = Votes.voters(support.votes(),
-				(vote) -> vote.ballot() != 0 && vote.freeSince() <= lapse.since());
+		// for another term since the lapse.
+		List<NodeId> loyal = Votes.voters(support.votes(), (vote) -> vote.freeSince() <= lapse.since());
 		if (support.leads() && TermStart.isProof(keyVoters, loyal)) {
 			return Decision.CONTINUE;
 		}

@@ -165,9 +165,8 @@ final class TermStart {
 		 */
 		Mandate mandate(List<Votes.KeyVote> votes, Collection<Votes.KeyVote> firstVotes) {
 			List<Votes.KeyVote> first = List.copyOf(firstVotes);
-			return new Mandate(votes.stream().map(Votes.KeyVote::ballot).filter((ballot) -> ballot != 0).toList(),
-					(earlier) -> isProof(this.electors,
-							Votes.voters(first, (vote) -> earlier.contains(vote.ballot() - 1))));
+			return new Mandate(votes.stream().map(Votes.KeyVote::ballot).toList(), (earlier) -> isProof(this.electors,
+					Votes.voters(first, (vote) -> earlier.contains(vote.ballot() - 1))));
 		}
 
 	}

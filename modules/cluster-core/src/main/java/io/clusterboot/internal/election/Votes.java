@@ -126,13 +126,11 @@ final class Votes {
 			vote.askAt = Math.min(vote.askAt, now + RETRY_MS);
 		}
 		else if (sentAt >= vote.grantedAt) {
-			// a node of the first release has no ballots, and keeps no key voters
-			boolean released = answer.ballot() == 0;
 			boolean continues = answer.ballot() == vote.ballot && vote.grantedAt >= this.termFrom;
 			long freeSince = Validity.latest(now, -answer.freeFor());
 			vote.freeSince = continues ? Math.min(vote.freeSince, freeSince) : freeSince;
 			vote.ballot = answer.ballot();
-			vote.keyVersion = released ? Long.MAX_VALUE : answer.keyVersion();
+			vote.keyVersion = answer.keyVersion();
 			vote.grantedAt = sentAt;
 			// the answer does not repeat the factor, and an earlier one may have been 1
 			vote.factor = (sentAt >= vote.askedFactorFrom) ? vote.askedFactor : 1;
@@ -291,7 +289,7 @@ final class Votes {
 	 *
 	 * @param voter the voter
 	 * @param until when the vote expires
-	 * @param ballot see {@link Mandate}; 0 for a node of the first release
+	 * @param ballot see {@link Mandate}
 	 * @param freeSince no other term has had the vote since then
 	 * @param keyVersion the version of the key voters that the voter has acknowledged
 	 * @param factor the timeout factor for which the voter has voted

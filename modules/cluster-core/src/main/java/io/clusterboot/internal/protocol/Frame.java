@@ -140,8 +140,7 @@ public sealed interface Frame {
 	 * Requests or renews the vote of the receiver for the sender.
 	 *
 	 * @param sentAt the time by the clock of the sender, which comes back in the answer
-	 * @param term the number of the sender's present or next {@code KeyTerm}; 0 from a
-	 * node of the first release
+	 * @param term the number of the sender's present or next {@code KeyTerm}
 	 * @param leaseVersion the confirmed version of the sender's lease at the witness, if
 	 * the vote is to be the promise of a deputy; otherwise 0
 	 * @param keyVersion the version of the sender's key voters
@@ -153,17 +152,6 @@ public sealed interface Frame {
 	 */
 	record VoteRequest(long sentAt, long term, long leaseVersion, long keyVersion, @Nullable KeyVoters keyVoters,
 			int timeoutFactor, int termFactor) implements Frame {
-
-		/** Creates a request that states nothing about a valid term. */
-		public VoteRequest(long sentAt, long term, long leaseVersion, long keyVersion, @Nullable KeyVoters keyVoters,
-				int timeoutFactor) {
-			this(sentAt, term, leaseVersion, keyVersion, keyVoters, timeoutFactor, 0);
-		}
-
-		/** Creates a request as a node of the first release sends it. */
-		public VoteRequest(long sentAt) {
-			this(sentAt, 0, 0, 0, null, 1);
-		}
 
 		@Override
 		public <C> void accept(Visitor<C> visitor, C context) {
@@ -177,7 +165,7 @@ public sealed interface Frame {
 	 *
 	 * @param sentAt the time in the request
 	 * @param granted whether the receiver of the request votes for its sender
-	 * @param ballot see {@code Mandate}; 0 from a node of the first release
+	 * @param ballot see {@code Mandate}
 	 * @param freeFor for how long no other term has had the vote, in ms; negative if one
 	 * may still have it
 	 * @param keyVersion the version of the voter's key voters
@@ -185,11 +173,6 @@ public sealed interface Frame {
 	 */
 	record Vote(long sentAt, boolean granted, long ballot, long freeFor, long keyVersion,
 			@Nullable KeyVoters keyVoters) implements Frame {
-
-		/** Creates an answer as a node of the first release sends it. */
-		public Vote(long sentAt, boolean granted) {
-			this(sentAt, granted, 0, 0, 0, null);
-		}
 
 		@Override
 		public <C> void accept(Visitor<C> visitor, C context) {

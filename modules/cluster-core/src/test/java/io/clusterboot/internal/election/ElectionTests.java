@@ -483,14 +483,15 @@ class ElectionTests {
 	/** Whether the node grants its vote to a candidate. */
 	private boolean grants(int candidate, long now) {
 		this.outputs.clear();
-		Frame.Vote vote = this.election.onVoteRequest(Some.node(candidate), new Frame.VoteRequest(77), now);
+		Frame.Vote vote = this.election.onVoteRequest(Some.node(candidate),
+				new Frame.VoteRequest(77, 0, 0, 0, null, 1, 0), now);
 		assertThat(this.outputs).isEmpty();
 		assertThat(vote.sentAt()).isEqualTo(77);
 		return vote.granted();
 	}
 
 	private void answer(int voter, long sentAt, boolean granted, long now) {
-		this.election.onVote(Some.node(voter), new Frame.Vote(sentAt, granted), now);
+		this.election.onVote(Some.node(voter), new Frame.Vote(sentAt, granted, 1, 0, 0, null), now);
 	}
 
 	private List<NodeId> requests() {

@@ -36,7 +36,6 @@ class TermResumptionTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			a second voter has stayed loyal      | SEEDS   | false | 5 | 1000 | 3 | 2000 | CONTINUE
 			it has voted for another term        | SEEDS   | false | 6 | 1001 | 3 | 2000 | END
-			it runs the first release            | SEEDS   | false | 0 | 0    | 3 | 2000 | END
 			its answer is missing                | SEEDS   | false |   |      | 3 | 3499 | WAIT
 			its answer stays missing             | SEEDS   | false |   |      | 3 | 3500 | END
 			the others are unreachable           | SEEDS   | false |   |      | 1 | 2000 | END

@@ -134,14 +134,15 @@ class TwoLeasesTests {
 
 	@Test
 	void aVoterMakesUpForTheWaitThatACandidateWithASmallerFactorLacks() {
-		this.own.answer(Some.node(2), new Frame.VoteRequest(0, 1, 0, 0, null, 4), true, 0);
-		this.own.answer(Some.node(2), new Frame.VoteRequest(1, 1, 0, 0, null, 1), true, 1);
+		this.own.answer(Some.node(2), new Frame.VoteRequest(0, 1, 0, 0, null, 4, 0), true, 0);
+		this.own.answer(Some.node(2), new Frame.VoteRequest(1, 1, 0, 0, null, 1, 0), true, 1);
 		assertThat(promises(0, 2)).isTrue();
 		OwnVote rejoined = new OwnVote(this.member.membership(), this.own.remember(List.of()));
-		assertThat(rejoined.answer(Some.node(3), new Frame.VoteRequest(0), true, 10_199).granted()).isFalse();
-		assertThat(rejoined.answer(Some.node(3), new Frame.VoteRequest(0), true, 10_200).freeFor())
+		assertThat(rejoined.answer(Some.node(3), new Frame.VoteRequest(0, 0, 0, 0, null, 1, 0), true, 10_199).granted())
+			.isFalse();
+		assertThat(rejoined.answer(Some.node(3), new Frame.VoteRequest(0, 0, 0, 0, null, 1, 0), true, 10_200).freeFor())
 			.isEqualTo(-3 * 7650);
-		assertThat(rejoined.answer(Some.node(3), new Frame.VoteRequest(0, 1, 0, 0, null, 4), true, 10_200).freeFor())
+		assertThat(rejoined.answer(Some.node(3), new Frame.VoteRequest(0, 1, 0, 0, null, 4, 0), true, 10_200).freeFor())
 			.isZero();
 	}
 
@@ -163,7 +164,8 @@ class TwoLeasesTests {
 	}
 
 	private boolean promises(long version, long now) {
-		return this.own.answer(Some.node(2), new Frame.VoteRequest(now, 1, version, 0, null, 1), true, now).granted();
+		return this.own.answer(Some.node(2), new Frame.VoteRequest(now, 1, version, 0, null, 1, 0), true, now)
+			.granted();
 	}
 
 	private void read(DeputyLeaseStore.Reading reading, long now) {

@@ -32,6 +32,9 @@ final class VotedMember {
 
 	final Leadership leadership;
 
+	/** The ballot of each vote. It rises when the voters have voted for another term. */
+	long ballot = 1;
+
 	final KeyAuthority keys;
 
 	private final Links links;
@@ -101,8 +104,8 @@ final class VotedMember {
 		for (Output output : List.copyOf(this.outputs)) {
 			if (output instanceof Output.Send send && send.frame() instanceof Frame.VoteRequest request) {
 				Link link = this.links.get(send.link());
-				this.election.onVote(link.peer,
-						new Frame.Vote(request.sentAt(), this.voters.contains(number(link.peer))), now);
+				this.election.onVote(link.peer, new Frame.Vote(request.sentAt(),
+						this.voters.contains(number(link.peer)), this.ballot, 0, request.keyVersion(), null), now);
 			}
 		}
 		this.keys.tick(this.leadership.isFirst(), now);

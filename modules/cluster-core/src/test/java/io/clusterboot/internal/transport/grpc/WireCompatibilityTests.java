@@ -65,8 +65,9 @@ class WireCompatibilityTests {
 	private static final List<Frame> FRAMES = List.of(new Frame.Hello(GREETING, CLUSTER, Some.node(1)),
 			new Frame.Accepted(Some.node(1)), new Frame.Rejected(Rejection.REMOVED, "removed", Some.node(1)),
 			new Frame.Gossip(1, 2, STATE, SeenSet.complete(FINGERPRINT)), new Frame.GossipAck(3),
-			new Frame.Probe(4, DIGEST), new Frame.ProbeAck(4, DIGEST), new Frame.VoteRequest(5),
-			new Frame.Vote(5, true), new Frame.VoteRelease(), new Frame.IndirectProbeRequest(6, Some.node(3)),
+			new Frame.Probe(4, DIGEST), new Frame.ProbeAck(4, DIGEST), new Frame.VoteRequest(5, 0, 0, 0, null, 1, 0),
+			new Frame.Vote(5, true, 0, 0, 0, null), new Frame.VoteRelease(),
+			new Frame.IndirectProbeRequest(6, Some.node(3)),
 			new Frame.IndirectProbeReply(6, Some.node(3), Frame.IndirectProbeOutcome.REACHED),
 			new Frame.ReconcileSums(7, List.of(FINGERPRINT)),
 			new Frame.ReconcileHashes(7, 1, List.of(0), List.of(new Frame.NodeHash(8, FINGERPRINT))),
@@ -113,7 +114,7 @@ class WireCompatibilityTests {
 	}
 
 	@Test
-	void votesCarryTheKeyVotersInFieldsThatTheFirstReleaseIgnores() throws Exception {
+	void votesCarryTheKeyVoters() throws Exception {
 		KeyVoters voters = KeyVoters.takenOver(7, GROUP.settings(), List.of(Some.node(1)))
 			.next(8, GROUP.settings(), Some.nodes(1, 2), List.of(Some.address(3)), false);
 		for (Frame frame : List.of(new Frame.VoteRequest(5, 2, 3, 8, voters, 4, 6),
