@@ -2,7 +2,6 @@ package io.clusterboot.internal.election;
 
 import java.util.List;
 
-import io.clusterboot.Capability;
 import io.clusterboot.GroupSettings;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
@@ -63,8 +62,6 @@ public interface LocalMembership {
 
 	/** Whether a member has seen the current state. */
 	boolean hasSeen(NodeId id);
-
-	boolean supports(NodeId id, Capability capability);
 
 	/** The timeout factor that a member has announced; 1 if it has none. */
 	int timeoutFactor(NodeId id);

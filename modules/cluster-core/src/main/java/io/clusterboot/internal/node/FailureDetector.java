@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-import io.clusterboot.Capability;
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.detection.LateAnswers;
@@ -200,9 +199,8 @@ final class FailureDetector {
 		Set<NodeId> firstRing = this.membership.overlay().firstRingOf(own, this.membership::isUnreachable);
 		this.hasPassive = false;
 		this.subjects.forEach((id, subject) -> {
-			subject.quiet = subject.quiet || this.membership.supports(id, Capability.QUIET);
-			boolean quiet = subject.quiet && neighbours.contains(id);
-			Pace pace = !quiet ? Pace.EACH_BEAT : firstRing.contains(id) ? Pace.UNLESS_VOTING : Pace.RARELY;
+			Pace pace = !neighbours.contains(id) ? Pace.EACH_BEAT
+					: firstRing.contains(id) ? Pace.UNLESS_VOTING : Pace.RARELY;
 			subject.setPace(pace, now);
 			this.hasPassive |= pace == Pace.RARELY;
 		});

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 
-import io.clusterboot.Capability;
 import io.clusterboot.internal.gossip.Outbox;
 import io.clusterboot.internal.gossip.Reconciliation;
 import io.clusterboot.internal.protocol.Frame;
@@ -109,8 +108,7 @@ final class Gossiper {
 			if (link == source) {
 				link.outbox.touch(now);
 			}
-			else if (onlyLoads && this.membership.supports(link.peer, Capability.QUIET)) {
-				// an earlier build would reconcile in the meantime
+			else if (onlyLoads) {
 				link.outbox.addLoads(changes.data(), now + loadDelay);
 			}
 			else {

@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-import io.clusterboot.Capability;
 import io.clusterboot.ClusterId;
 import io.clusterboot.GroupSettings;
 import io.clusterboot.InvalidSettingException;
@@ -178,12 +177,6 @@ final class Membership implements LocalMembership {
 	@Override
 	public boolean isMinority() {
 		return !this.judge.verdict().unreachable().isEmpty() && 2 * reachableCount() < live().size();
-	}
-
-	@Override
-	public boolean supports(NodeId id, Capability capability) {
-		NodeData data = this.tables.data(id);
-		return data != null && Announcement.read(data.metadata()).contains(capability);
 	}
 
 	@Override

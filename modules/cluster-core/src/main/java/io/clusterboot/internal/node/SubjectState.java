@@ -59,9 +59,6 @@ final class SubjectState {
 	 */
 	@Nullable Evidence proof;
 
-	/** Whether it is known to support {@code Capability.QUIET}. */
-	boolean quiet;
-
 	/** Null until there has been a link. Without one, silence has no meaning. */
 	@Nullable Link firstLink;
 
@@ -245,7 +242,7 @@ final class SubjectState {
 	/** How often a subject is probed while all is well. */
 	enum Pace {
 
-		/** With each beat, as a member of an earlier build expects. */
+		/** With each beat, which keeps the link to a subject that is no neighbour. */
 		EACH_BEAT,
 
 		/** With each beat, unless votes are exchanged with it. */

@@ -13,7 +13,6 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Delta;
-import io.clusterboot.internal.state.NodeData;
 import io.clusterboot.internal.state.ObservationRow;
 import io.clusterboot.internal.state.Some;
 import io.clusterboot.settings.ClusterSettings;
@@ -30,8 +29,6 @@ class FailureDetectorPaceTests {
 	private static final NodeId ACTIVE = Some.node(2);
 
 	private static final NodeId PASSIVE = Some.node(4);
-
-	private static final NodeId RELEASED = Some.node(5);
 
 	private final List<Output> outputs = new ArrayList<>();
 
@@ -61,9 +58,6 @@ class FailureDetectorPaceTests {
 		this.membership = SomeMembership.of(settings, this.outputs::add);
 		this.links = new Links(this.membership, 1);
 		this.membership.update(Some.up(6).live());
-		Map<String, String> announced = Map.of("clusterboot.supports", "quiet");
-		this.membership.merge(new Delta(List.of(), List.of(), 0, List.of(),
-				Some.nodes(2, 3, 4, 6).stream().map((id) -> NodeData.of(id, 1, announced)).toList()), null);
 		SomeMembership.seenByAll(this.membership);
 		for (NodeId peer : Some.nodes(2, 3, 4, 5, 6)) {
 			this.links.dial(peer, 0, this.now);
@@ -77,20 +71,18 @@ class FailureDetectorPaceTests {
 	}
 
 	@Test
-	void onlyTheFirstRingAndReleasedNodesAreProbedWithEachBeat() {
+	void onlyTheFirstRingIsProbedWithEachBeat() {
 		runFor(30_000);
 		assertThat(this.probes.get(ACTIVE)).isBetween(28, 32);
-		assertThat(this.probes.get(RELEASED)).isBetween(28, 32);
 		assertThat(this.probes.get(PASSIVE)).isBetween(2, 3);
 		assertThat(row().version()).isZero();
 	}
 
 	@Test
-	void votesReplaceProbesExceptWithAReleasedNode() {
-		this.voters.addAll(List.of(ACTIVE, RELEASED));
+	void votesReplaceProbes() {
+		this.voters.add(ACTIVE);
 		runFor(30_000);
 		assertThat(this.probes.get(ACTIVE)).isBetween(2, 4);
-		assertThat(this.probes.get(RELEASED)).isBetween(28, 32);
 		this.voters.clear();
 		runFor(30_000);
 		assertThat(this.probes.get(ACTIVE)).isGreaterThan(30);

@@ -64,7 +64,7 @@ class GossiperTests {
 
 	@Test
 	void aNewLoadWaitsForOthers() {
-		Link link = openInClusterOfFifty(true);
+		Link link = openInClusterOfFifty();
 		changeData(NodeData::withLoad, LOAD, 100);
 		assertThat(this.gossiper.deadline()).isEqualTo(2100);
 		changeData(NodeData::withLoad, new MemberLoad(2, 2, 2, 2), 1500);
@@ -76,7 +76,7 @@ class GossiperTests {
 
 	@Test
 	void aLoadThatThePeerHasSentIsOnlyAcknowledged() {
-		Link link = openInClusterOfFifty(true);
+		Link link = openInClusterOfFifty();
 		changeData(NodeData::withLoad, LOAD, 100);
 		Delta same = data(this.membership.tables().data(REPORTER));
 		this.gossiper.onGossip(link, new Frame.Gossip(1, 0, same, this.membership.seen()), 200);
@@ -87,14 +87,14 @@ class GossiperTests {
 
 	@Test
 	void newMetadataDoesNotWait() {
-		openInClusterOfFifty(true);
+		openInClusterOfFifty();
 		changeData(NodeData::withMetadata, Map.of("zone", "a"), 100);
 		assertThat(this.gossiper.deadline()).isEqualTo(100);
 	}
 
 	@Test
 	void aLateNodeCollectsChangesForLongerUnlessARowHasChanged() {
-		Link link = openInClusterOfFifty(true);
+		Link link = openInClusterOfFifty();
 		this.late = true;
 		changeData(NodeData::withMetadata, Map.of("zone", "a"), 100);
 		this.gossiper.flush(100);
@@ -106,18 +106,9 @@ class GossiperTests {
 		assertThat(this.gossiper.deadline()).isEqualTo(125);
 	}
 
-	@Test
-	void aReleasedNodeGetsALoadAtOnce() {
-		openInClusterOfFifty(false);
-		changeData(NodeData::withLoad, LOAD, 100);
-		assertThat(this.gossiper.deadline()).isEqualTo(100);
-	}
-
-	private Link openInClusterOfFifty(boolean quiet) {
+	private Link openInClusterOfFifty() {
 		this.membership.update(Some.up(50).live());
 		SomeMembership.seenByAll(this.membership);
-		Map<String, String> announced = Map.of("clusterboot.supports", quiet ? "quiet" : "standby");
-		this.membership.merge(data(NodeData.of(PEER, 1, announced)), null);
 		this.membership.merge(data(NodeData.of(REPORTER, 1, Map.of())), null);
 		this.gossiper.onTablesChanged(Tables.Changes.NONE, null, 0);
 		return open();
