@@ -9,10 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
-import io.clusterboot.Capability;
 import io.clusterboot.Cluster;
-import io.clusterboot.ClusterState;
-import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Notices;
@@ -49,8 +46,6 @@ final class Handlers {
 
 	private final Map<String, Registered> byName = new ConcurrentHashMap<>();
 
-	private final Cluster cluster;
-
 	private final Codecs codecs;
 
 	private final MessageLimits limits;
@@ -66,12 +61,8 @@ final class Handlers {
 
 	private volatile long queueDelaySampledAt = System.nanoTime();
 
-	/** The last state in which this node was found not to be on standby. */
-	private volatile @Nullable ClusterState activeIn;
-
 	Handlers(Cluster cluster, Codecs codecs, MessageLimits limits, DeadLetters deadLetters, Executor executor,
 			@Nullable MessageObserver observer) {
-		this.cluster = cluster;
 		this.notices = NodeServices.of(cluster).notices();
 		this.offers = NodeServices.of(cluster).offers();
 		this.codecs = codecs;
@@ -131,25 +122,7 @@ final class Handlers {
 			reject(sender, message, origin, Reason.NO_HANDLER, "there is no handler named '" + message.handler() + "'");
 			return;
 		}
-		if (message.kind() == Envelope.Kind.ASK && !InternalHandlers.contains(message.handler())
-				&& overlooksStandby(sender)) {
-			// its router then asks another member, whereas a one-way message would be
-			// lost
-			reject(sender, message, origin, Reason.NO_HANDLER, "this member is on standby");
-			return;
-		}
 		found.worker.execute(new Delivery(this, sender, message, found.registration, origin, arrivedAt));
-	}
-
-	@SuppressWarnings("ReferenceEquality") // each ask gets here, and states are immutable
-	private boolean overlooksStandby(NodeId sender) {
-		ClusterState state = this.cluster.state();
-		if (state == this.activeIn) {
-			return false;
-		}
-		boolean standby = state.selfMember().filter(Member::isStandby).isPresent();
-		this.activeIn = standby ? null : state;
-		return standby && state.member(sender).filter((member) -> !member.supports(Capability.STANDBY)).isPresent();
 	}
 
 	private void reject(NodeId sender, Envelope message, Origin origin, Reason reason, String detail) {

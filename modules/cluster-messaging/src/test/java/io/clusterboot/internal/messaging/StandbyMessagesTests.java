@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.clusterboot.Capability;
 import io.clusterboot.Member;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.testsupport.Patience;
@@ -19,7 +18,7 @@ class StandbyMessagesTests {
 	private static final Duration SOON = Patience.LIMIT;
 
 	@Test
-	void onlyTheAsksOfAnOlderBuildAreRejected() {
+	void handlesAMessageThatNamesIt() {
 		try (Nodes nodes = new Nodes(2)) {
 			Nodes.Node blue = nodes.node(0);
 			Nodes.Node green = nodes.node(1);
@@ -28,10 +27,6 @@ class StandbyMessagesTests {
 				.handle(HandlerRegistration.of("count", (message) -> "" + handled.incrementAndGet(), String.class));
 			green.runtime().putMetadata(Map.of(Member.STANDBY_KEY, "true")).join();
 			assertThat(ask(blue, green)).succeedsWithin(SOON).isEqualTo("1");
-			// this leaves no room for the capabilities
-			blue.runtime().putMetadata(Map.of("filler", "x".repeat(4080))).join();
-			Nodes.await("older", () -> !green.runtime().state().allSupport(Capability.STANDBY));
-			assertThat(ask(blue, green)).failsWithin(SOON).withThrowableThat().withMessageContaining("on standby");
 			blue.messenger().tell(green.id(), "count", "", Map.of());
 			Nodes.await("handled", () -> handled.get() == 2);
 		}
