@@ -278,7 +278,7 @@ public final class ContactPointLookup {
 	private void readLease(DeputyLeaseStore witness, String cluster) {
 		try {
 			if (witness.supportsDeputies()) {
-				witness.read(cluster).flatMap(this.split::onLease).ifPresent(this.gate::onLeaseRenewed);
+				witness.read(cluster).ifPresent(this.split::onLease);
 			}
 		}
 		catch (Throwable ex) {

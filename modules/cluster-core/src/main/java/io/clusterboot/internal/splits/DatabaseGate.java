@@ -188,22 +188,14 @@ public final class DatabaseGate {
 		if (response instanceof Response.Rejected rejected && rejected.reason() == Rejection.OTHER_DATABASE) {
 			onForeign(callee);
 		}
-		if (this.database == null || response instanceof Response.Rejected || response instanceof Response.Welcome) {
+		if (this.database == null || mark == null || response instanceof Response.Rejected
+				|| response instanceof Response.Welcome) {
 			deliver(callee, answer.call(), response);
 		}
-		else if (mark != null) {
+		else {
 			verify(this.database, callee, mark, () -> deliver(callee, answer.call(), response),
 					(rejection) -> deliver(callee, answer.call(), rejection));
 		}
-		else {
-			deliver(callee, answer.call(), mayBeCopied(callee)
-					? unproven(callee + " has not written to the database of this node yet, so its row may be a copy")
-					: response);
-		}
-	}
-
-	private synchronized boolean mayBeCopied(NodeAddress callee) {
-		return this.proof.mayBeCopied(callee) && !this.settings.seedNodes().contains(callee);
 	}
 
 	/**
@@ -282,26 +274,15 @@ public final class DatabaseGate {
 		this.proof.onRegistration(written, this.clock.getAsLong());
 	}
 
-	synchronized void onLeaseRenewed(NodeAddress holder) {
-		this.proof.onLeaseRenewed(holder);
-	}
-
 	/**
 	 * Also checks the members, as some have joined without a proof.
 	 * @param members the members before the entries were read
 	 */
 	synchronized void onEntries(List<Entry> entries, List<Member> members) {
 		this.proof.onEntries(entries);
-		// Only a row leads to this cluster, so a member of an older version must have
-		// one.
-		boolean onlyRows = this.settings.seedNodes().isEmpty()
-				&& this.settings.contactPoints().equals(Collections.singletonList(this.database));
 		for (Member member : members) {
 			String id = member.metadata().get(FLAG);
-			boolean missing = (id != null) ? !this.proof.hasFound(id)
-					: onlyRows && !this.proof.hadRow(member.address()) && !member.address().equals(self())
-							&& !this.state.get().group().wanted().containsKey(member.address());
-			if (missing && member.reachable() && member.status() == MemberStatus.UP) {
+			if (id != null && !this.proof.hasFound(id) && member.reachable() && member.status() == MemberStatus.UP) {
 				onForeign(member.address());
 			}
 		}

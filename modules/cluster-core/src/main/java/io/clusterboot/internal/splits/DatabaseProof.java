@@ -1,11 +1,9 @@
 package io.clusterboot.internal.splits;
 
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.protocol.DatabaseMark;
 import io.clusterboot.internal.protocol.DatabaseMark.State;
@@ -31,11 +29,6 @@ final class DatabaseProof {
 	/** Whether the row of a process was ever read; false if it was missed. */
 	private final Map<String, Boolean> found = bounded();
 
-	/** The addresses that had a row, and whether a write of theirs was observed. */
-	private final Map<NodeAddress, Boolean> writers = bounded();
-
-	private Map<String, Long> versions = Map.of();
-
 	private State state = State.PENDING;
 
 	private long writtenAt;
@@ -56,26 +49,11 @@ final class DatabaseProof {
 	}
 
 	void onEntries(List<Entry> entries) {
-		Map<String, Long> before = this.versions;
-		this.versions = new HashMap<>();
-		for (Entry entry : entries) {
-			this.versions.put(entry.id(), entry.version());
-			onSearch(entry.id(), true);
-			this.writers.merge(entry.address(), before.getOrDefault(entry.id(), entry.version()) != entry.version(),
-					Boolean::logicalOr);
-		}
-	}
-
-	void onLeaseRenewed(NodeAddress holder) {
-		this.writers.put(holder, true);
+		entries.forEach((entry) -> onSearch(entry.id(), true));
 	}
 
 	void onSearch(String id, boolean exists) {
 		this.found.merge(id, exists, Boolean::logicalOr);
-	}
-
-	boolean hadRow(NodeAddress address) {
-		return this.writers.containsKey(address);
 	}
 
 	boolean hasFound(String id) {
@@ -96,14 +74,6 @@ final class DatabaseProof {
 		}
 		// Seed nodes must find each other during an outage. The proof follows later.
 		return this.found.containsKey(other.id()) ? Step.WAIT : Step.ACCEPT;
-	}
-
-	/**
-	 * Whether the row of a node may be a copy. An older version does not do its half of
-	 * the proof, so this node has to see it renew its row or the lease.
-	 */
-	boolean mayBeCopied(NodeAddress address) {
-		return !this.writers.getOrDefault(address, true);
 	}
 
 	/** Returns a map that forgets the entries that were not used for the longest time. */

@@ -64,7 +64,7 @@ final class Outsiders {
 	/**
 	 * Takes a reading of the lease, and returns its holder if that has just renewed it.
 	 */
-	Optional<NodeAddress> onLease(Reading reading, long now) {
+	void onLease(Reading reading, long now) {
 		LeaseActivity lease = this.sources.lease();
 		Optional<NodeAddress> renewing = lease.onReading(reading, now);
 		NodeAddress holder = lease.holder();
@@ -73,7 +73,6 @@ final class Outsiders {
 			// a first reading may show the last write of a member that has crashed
 			put(node.onSign(renewing.isPresent() ? now : node.since()));
 		}
-		return renewing;
 	}
 
 	void onLeft(NodeAddress member, long now) {

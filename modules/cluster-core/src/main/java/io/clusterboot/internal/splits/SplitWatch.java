@@ -208,10 +208,10 @@ public final class SplitWatch {
 	/**
 	 * Takes a reading of the lease, and returns its holder if that has just renewed it.
 	 */
-	synchronized Optional<NodeAddress> onLease(Reading lease) {
+	synchronized void onLease(Reading lease) {
 		long now = update();
 		this.wholeView = NO_VIEW;
-		return this.outsiders.onLease(lease, now);
+		this.outsiders.onLease(lease, now);
 	}
 
 	/** Returns whether no earlier notice still counts. */

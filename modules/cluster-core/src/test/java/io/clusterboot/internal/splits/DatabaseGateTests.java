@@ -1,6 +1,5 @@
 package io.clusterboot.internal.splits;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +14,6 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.GroupSummary;
 import io.clusterboot.internal.joining.Rejection;
@@ -25,7 +23,6 @@ import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.splits.ContactPointRegistry.Entry;
 import io.clusterboot.settings.ClusterSettings;
-import io.clusterboot.settings.QuorumSettings;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
@@ -111,31 +108,6 @@ class DatabaseGateTests {
 		lighthouse.state = lighthouse.state.toBuilder().members(List.of(this.production.member())).build();
 		assertPasses(this.production.call(lighthouse));
 		assertRejected(new Node("staging", copy()).call(lighthouse), Rejection.NOT_A_MEMBER_YET);
-	}
-
-	@Test
-	void aNodeOfTheReleaseCountsOnceItHasRenewedItsRow() throws InterruptedException {
-		Node released = new Node("released", null);
-		for (long version : new long[] { 7, 7, 8 }) {
-			this.production.gate.onEntries(List.of(new Entry("r", released.id.address(), version, Duration.ZERO, true)),
-					List.of());
-			assertThat(((Input.CallAnswered) this.production.call(released)).response())
-				.isInstanceOf((version == 8) ? Response.Starting.class : Response.Rejected.class);
-		}
-	}
-
-	@Test
-	void aMemberOfTheReleaseWithoutARowIsAProblemIfOnlyRowsLeadToTheCluster() {
-		Table table = new Table("own", this.rows);
-		ClusterSettings settings = ClusterSettings.builder()
-			.contactPoints(List.of(table))
-			.quorum(QuorumSettings.builder().mode(QuorumMode.WITNESS).build())
-			.build();
-		DatabaseGate gate = new DatabaseGate(settings, table, () -> this.production.state, () -> 0, null, null, null);
-		Member with = Member.builder(new NodeId(new NodeAddress("with", 1), 1)).build();
-		Member without = Member.builder(new NodeId(new NodeAddress("without", 1), 1)).build();
-		gate.onEntries(List.of(new Entry("r", with.address(), 1, Duration.ZERO, true)), List.of(with, without));
-		assertThat(gate.problems().toString()).contains("another database: without:1.");
 	}
 
 	private Set<String> copy() {
