@@ -2,6 +2,9 @@ package io.clusterboot.internal;
 
 import java.util.Map;
 
+import io.clusterboot.Capability;
+import io.clusterboot.Member;
+
 /**
  * What this build sends or reads only for nodes of 0.1.0-M5. Such a node falls back to a
  * protocol that this build does not speak, unless it receives these values.
@@ -33,6 +36,14 @@ public final class M5Wire {
 	public static final Map<String, String> STANDBY_PORTS = Map.of("http~port", "http-port", "grpc~port", "grpc-port");
 
 	private M5Wire() {
+	}
+
+	/**
+	 * Returns whether a member can be the hub of topics. A node of 0.1.0-M5 whose
+	 * metadata has no room for {@link #SUPPORTS} answers a hub, but never acts as one.
+	 */
+	public static boolean mayBeHub(Member member) {
+		return member.supports(Capability.QUIET);
 	}
 
 }

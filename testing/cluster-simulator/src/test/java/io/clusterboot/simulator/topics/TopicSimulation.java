@@ -43,8 +43,8 @@ final class TopicSimulation implements SimulationListener {
 
 	boolean eager = true;
 
-	/** The nodes that lack the capability for hubs, and so poll and are polled. */
-	Set<Integer> released = Set.of();
+	/** The nodes that announce no capability, and so are never the hub. */
+	Set<Integer> unannounced = Set.of();
 
 	/** The nodes that open no topic, each with its metadata. */
 	Map<Integer, Map<String, String>> withoutTopics = Map.of();
@@ -111,7 +111,7 @@ final class TopicSimulation implements SimulationListener {
 		return state.toBuilder()
 			.members(state.members()
 				.stream()
-				.map((member) -> this.released.contains(SimulatedCluster.indexOf(member.address()))
+				.map((member) -> this.unannounced.contains(SimulatedCluster.indexOf(member.address()))
 						? member.toBuilder().capabilities(Set.of()).build() : member)
 				.toList())
 			.build();

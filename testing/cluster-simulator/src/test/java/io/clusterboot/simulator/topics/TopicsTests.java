@@ -119,10 +119,10 @@ class TopicsTests {
 	}
 
 	@Test
-	void aRollingRestartWithReleasedMembersCausesNoGap() {
+	void aRollingRestartWithMembersThatAreNoHubCausesNoGap() {
 		this.configuration = (topics) -> {
 			topics.sparse = true;
-			topics.released = Set.of(0, 3);
+			topics.unannounced = Set.of(0, 3);
 		};
 		aRollingRestartCausesNoGap();
 	}
@@ -281,7 +281,7 @@ class TopicsTests {
 	private static void vary(TopicSimulation topics) {
 		long seed = topics.cluster.setup().seed();
 		topics.sparse = seed % 3 != 0;
-		topics.released = (seed % 5 == 0) ? Set.of(1) : Set.of();
+		topics.unannounced = (seed % 5 == 0) ? Set.of(1) : Set.of();
 	}
 
 	private void injectRandomFaults(long seed) {

@@ -56,7 +56,7 @@ final class Hub {
 
 	/**
 	 * Sets the members of rounds.
-	 * @param members those that are quiet and reachable, including this one
+	 * @param members those that are reachable, including this one
 	 * @param elected whether this hub starts rounds without a request
 	 */
 	void onMembers(Collection<Peer> members, boolean elected, long now) {

@@ -19,9 +19,6 @@ final class Peer {
 
 	boolean reachable = true;
 
-	/** Whether it and this process rely on a {@link Hub} instead of regular polls. */
-	boolean quiet;
-
 	/** Whether its metadata says that it ends without ever having published. */
 	boolean endsEmpty;
 

@@ -17,8 +17,8 @@ import io.clusterboot.internal.topics.protocol.TopicFrame.ToSubscriber;
 /**
  * The subscription of this process to one topic, with a {@link Cursor} for each
  * publisher. Until it is ready, it starts at the ends of their logs. Afterwards, it reads
- * each further log from its beginning. It polls a quiet publisher only while that has
- * messages for it, and otherwise relies on the summaries of a {@link Hub}.
+ * each further log from its beginning. It polls a publisher only while that has messages
+ * for it, and otherwise relies on the summaries of a {@link Hub}.
  */
 final class Subscription {
 
@@ -76,9 +76,6 @@ final class Subscription {
 		this.cursors.put(peer.process, cursor);
 		if (peer.endsEmpty) {
 			cursor.onEndedEmpty();
-		}
-		else if (!peer.quiet) {
-			cursor.poll(now);
 		}
 	}
 
@@ -166,17 +163,14 @@ final class Subscription {
 	/** Polls the publishers for which no summary suffices. */
 	void poll(long now) {
 		for (Cursor cursor : this.cursors.values()) {
-			if (!cursor.peer.quiet) {
-				cursor.poll(now);
-			}
-			else if (cursor.isUnsettled()) {
+			if (cursor.isUnsettled()) {
 				cursor.pollUnlessJustPolled(now);
 			}
 		}
 	}
 
 	boolean needsPolls() {
-		return this.cursors.values().stream().anyMatch((cursor) -> !cursor.peer.quiet || cursor.isUnsettled());
+		return this.cursors.values().stream().anyMatch(Cursor::isUnsettled);
 	}
 
 	/** Repeats the polls whose first answer is missing; returns whether there are any. */

@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
-import io.clusterboot.Capability;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Evidence;
@@ -25,7 +24,7 @@ import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.ExponentialBackoff;
-import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.M5Wire;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.serving.MemberKind;
 import io.clusterboot.internal.time.PeerWait;
@@ -57,10 +56,7 @@ public final class TopicProtocol {
 	 */
 	public static final String FLAG = "clusterboot.topics";
 
-	/**
-	 * The metadata of a process that has no means to publish. To 0.1.0-M4 and earlier
-	 * releases, it is the same as no flag.
-	 */
+	/** The metadata of a process that has no means to publish. */
 	public static final Map<String, String> UNUSED = MemberKind.PASSIVE;
 
 	/** The metadata that replaces the end marks of a process that has never published. */
@@ -264,17 +260,13 @@ public final class TopicProtocol {
 		if (first) {
 			this.peers.values()
 				.stream()
-				.filter(TopicProtocol::isInvitable)
+				.filter((peer) -> !peer.hasLeft())
 				.forEach((peer) -> this.publisher.invite(peer, topic));
 			planRetries(now);
 		}
 		planPolls(now);
 		loop(now);
 		return true;
-	}
-
-	private static boolean isInvitable(Peer peer) {
-		return peer.quiet && !peer.hasLeft();
 	}
 
 	/** Sends the messages of a burst. */
@@ -460,7 +452,6 @@ public final class TopicProtocol {
 	private void onState(ClusterState next, long now) {
 		this.state = next;
 		this.self.id = next.self();
-		this.self.quiet = next.selfMember().filter((own) -> own.supports(Capability.QUIET)).isPresent();
 		int known = this.peers.size();
 		long unreachable = this.peers.values().stream().filter((peer) -> !peer.reachable).count();
 		for (Member other : next.members()) {
@@ -505,23 +496,24 @@ public final class TopicProtocol {
 	 * oldest member. Returns whether it is another one.
 	 */
 	private boolean elect(long now) {
-		Map<Peer, Member> quiet = new LinkedHashMap<>();
+		Map<Peer, Member> reachable = new LinkedHashMap<>();
 		for (Member member : this.state.members()) {
 			Peer peer = member.id().equals(this.self.id) ? this.self : this.peers.get(member.id());
-			if (peer != null && peer.quiet && peer.reachable) {
-				quiet.put(peer, member);
+			if (peer != null && peer.reachable) {
+				reachable.put(peer, member);
 			}
 		}
 		Peer before = this.elected;
-		this.elected = quiet.entrySet()
+		this.elected = reachable.entrySet()
 			.stream()
+			.filter((candidate) -> M5Wire.mayBeHub(candidate.getValue()))
 			.min(Map.Entry.comparingByValue(Comparator.comparing((Member any) -> isLeaving(any.status()))
 				.thenComparing((any) -> !any.id().equals(this.state.leader()))
 				.thenComparingInt((any) -> (any.upNumber() > 0) ? any.upNumber() : Integer.MAX_VALUE)
 				.thenComparing(Member::id)))
 			.map(Map.Entry::getKey)
 			.orElse(null);
-		this.hub.onMembers(quiet.keySet(), this.self.equals(this.elected), now);
+		this.hub.onMembers(reachable.keySet(), this.self.equals(this.elected), now);
 		return !Objects.equals(before, this.elected);
 	}
 
@@ -555,17 +547,13 @@ public final class TopicProtocol {
 		known.ifPresent(this::remove);
 		Peer added = new Peer(process, other.id(), this.output::send);
 		update(added, other);
+		this.publisher.invite(added);
 		this.peers.put(other.id(), added);
 		this.subscriptions.values().forEach((subscription) -> subscription.onAppeared(added, now));
 	}
 
 	private void update(Peer peer, Member member) {
-		boolean wasQuiet = peer.quiet;
 		peer.reachable = isReachable(member);
-		peer.quiet = this.self.quiet && member.supports(Capability.QUIET);
-		if (!wasQuiet && isInvitable(peer)) {
-			this.publisher.invite(peer);
-		}
 		if (!peer.endsEmpty && endsEmpty(member)) {
 			peer.endsEmpty = true;
 			this.subscriptions.values().forEach((subscription) -> subscription.onEndedEmpty(peer));
@@ -683,7 +671,7 @@ public final class TopicProtocol {
 		if (this.finishing && this.reservations == 0 && !this.publisher.isClosed()) {
 			this.publisher.close();
 			loop(now);
-			if (this.publisher.version() == 0 && this.self.quiet
+			if (this.publisher.version() == 0
 					&& this.state.selfMember().filter(TopicProtocol::canAnnounceEnd).isPresent()) {
 				this.self.endsEmpty = true;
 				this.output.announce(Map.ofEntries(ENDS_EMPTY));
@@ -696,7 +684,7 @@ public final class TopicProtocol {
 
 	/** Metadata that precedes the leave spreads with it. */
 	private static boolean canAnnounceEnd(Member own) {
-		return !isLeaving(own.status()) && Limits.metadataBytes(own.metadata()) < Limits.METADATA_BYTES / 2;
+		return !isLeaving(own.status());
 	}
 
 	/** Returns whether this process waits for the confirmation of its end marks. */
@@ -729,9 +717,7 @@ public final class TopicProtocol {
 	}
 
 	private Stream<Peer> unconfirmed() {
-		return this.peers.values()
-			.stream()
-			.filter((peer) -> peer.reachable && !peer.finished && !(peer.quiet && this.self.endsEmpty));
+		return this.peers.values().stream().filter((peer) -> peer.reachable && !peer.finished && !this.self.endsEmpty);
 	}
 
 	/** Returns the size of the messages of a topic that this process retains. */
