@@ -122,8 +122,8 @@ public interface Cluster {
 	 * Puts entries into this node's metadata, which all members will see. They belong to
 	 * the process: you can put them before the node has joined, and they remain if it is
 	 * removed and joins again.
-	 * @param entries the entries to put; at most 4 KiB for the whole map (keys and values
-	 * as UTF-8)
+	 * @param entries the entries to put; up to 3 KiB together with your other entries
+	 * (keys and values as UTF-8)
 	 * @return completes when the change was recorded at this node, exceptionally with an
 	 * {@link InvalidSettingException} if the map would be too large
 	 */

@@ -14,7 +14,7 @@ public final class Limits {
 	/** Maximum size of a Welcome in bytes: the full state of {@link #MEMBERS} members. */
 	public static final int WELCOME_BYTES = 16 * 1024 * 1024;
 
-	/** Maximum size of the metadata of a node, in bytes of UTF-8. */
+	/** Maximum size of the metadata of a node on the wire; see {@link MetadataRoom}. */
 	public static final int METADATA_BYTES = 4 * 1024;
 
 	/** Maximum number of IP addresses that a member announces. */

@@ -15,6 +15,7 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.MetadataRoom;
 import io.clusterboot.internal.Validity;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ public final class ClusterSettings {
 		SettingChecks.between("clusterboot.roles", from.roles.size(), 0, Limits.ROLES);
 		from.roles.forEach((role) -> SettingChecks.role("clusterboot.roles", role));
 		SettingChecks.name("clusterboot.app-version", from.appVersion, 0);
-		SettingChecks.metadata("clusterboot.metadata", from.metadata);
+		MetadataRoom.check("clusterboot.metadata", from.metadata);
 		SettingChecks.between("clusterboot.min-members", from.minMembers, 1, Limits.MEMBERS);
 		from.minMembersByRole.forEach((role, count) -> SettingChecks.between("clusterboot.min-members-by-role." + role,
 				count, 0, Limits.MEMBERS));
@@ -377,7 +378,7 @@ public final class ClusterSettings {
 			return this;
 		}
 
-		/** Up to 4 KiB for all entries. */
+		/** Up to 3 KiB for all keys and values, as UTF-8. */
 		public Builder metadata(Map<String, String> metadata) {
 			this.metadata = metadata;
 			return this;

@@ -2,7 +2,6 @@ package io.clusterboot.settings;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 
 import io.clusterboot.InvalidSettingException;
@@ -52,14 +51,6 @@ final class SettingChecks {
 	private static void printable(String property, String text) {
 		if (!Limits.isPrintable(text)) {
 			throw new InvalidSettingException(property, "must not have control characters");
-		}
-	}
-
-	static void metadata(String property, Map<String, String> metadata) {
-		long bytes = Limits.metadataBytes(metadata);
-		if (bytes > Limits.METADATA_BYTES) {
-			throw new InvalidSettingException(property,
-					bytes + " bytes of metadata are too many, at most " + Limits.METADATA_BYTES + " are allowed");
 		}
 	}
 

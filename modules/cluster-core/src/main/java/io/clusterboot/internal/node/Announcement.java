@@ -14,9 +14,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.clusterboot.Capability;
-import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.M5Wire;
+import io.clusterboot.internal.MetadataRoom;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.settings.ClusterSettings;
@@ -25,13 +26,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The entry of the metadata in which a member announces its {@link Capability
  * capabilities}, its flags, its timeout factor, its IP addresses and the digest of its
- * offers. Nodes of every build pass on metadata, whereas they drop fields that they do
- * not know.
+ * offers. Nodes pass on metadata whole, whereas they drop fields that they do not know.
  * <p>
  * The entry exists in the tables and on the wire only: applications neither read nor
- * write it. Their entries come first, as nodes of every build reject more than
- * {@link Limits#METADATA_BYTES}. A member without room for the entry counts as one of the
- * first release, which is safe.
+ * write it. {@link MetadataRoom} keeps room for its longest value.
  */
 final class Announcement {
 
@@ -46,24 +44,12 @@ final class Announcement {
 	/** What precedes the digest of the offers, which comes last. */
 	private static final String OFFERS = ",#";
 
-	private static final List<Capability> KNOWN = List.of(Capability.values());
-
-	private static final String OWN = KNOWN.stream().map(Announcement::name).collect(Collectors.joining(","));
-
-	private static final long BYTES = Limits.metadataBytes(Map.of(KEY, text(EnumSet.allOf(Flag.class))));
-
-	/**
-	 * The keys under which a member on standby publishes its ports, so that the discovery
-	 * of builds without {@link Capability#STANDBY} misses it. They need no further room.
-	 */
-	private static final Map<String, String> HIDDEN = Map.of("http-port", "http~port", "grpc-port", "grpc~port");
-
 	private Announcement() {
 	}
 
 	/**
 	 * Returns the metadata that this node publishes: the entries of its application, and
-	 * the announcement if there is room for it. The IP addresses are left out first.
+	 * the announcement.
 	 */
 	static Map<String, String> addTo(Map<String, String> entries, Set<Flag> flags, int timeoutFactor,
 			List<String> ipAddresses, Consumer<Output> output) {
@@ -71,21 +57,8 @@ final class Announcement {
 			output.accept(new Output.Notice(Output.Severity.WARN, "reserved-metadata",
 					"The metadata key " + KEY + " is reserved, so its value is ignored. Use another key"));
 		}
-		Map<String, String> metadata = new TreeMap<>(removeFrom(entries));
-		long excess = Limits.metadataBytes(metadata) + BYTES + text(timeoutFactor).length() - Limits.METADATA_BYTES;
-		if (excess > 0) {
-			output.accept(new Output.Notice(Output.Severity.WARN, "full-metadata",
-					"The metadata of this node leaves no room to announce its capabilities. Other members treat it "
-							+ "as a node of the first release. Shorten the metadata by " + excess + " bytes"));
-		}
-		else {
-			String addresses = text(ipAddresses);
-			metadata.put(KEY,
-					text(flags) + text(timeoutFactor) + ((excess + addresses.length() <= 0) ? addresses : ""));
-			if ("true".equals(metadata.get(Member.STANDBY_KEY))) {
-				HIDDEN.forEach((key, hidden) -> rename(metadata, key, hidden));
-			}
-		}
+		Map<String, String> metadata = new TreeMap<>(entries);
+		metadata.put(KEY, text(flags) + text(timeoutFactor) + text(ipAddresses));
 		return metadata;
 	}
 
@@ -102,13 +75,8 @@ final class Announcement {
 		return changed;
 	}
 
-	/**
-	 * Returns published metadata with the digest of the offers, if there is room for it.
-	 * It fits into the room that is kept for a flag, so it takes none from the
-	 * application.
-	 */
-	static Map<String, String> withOffers(Map<String, String> metadata, @Nullable String digest,
-			Consumer<Output> output) {
+	/** Returns published metadata with the digest of the offers. */
+	static Map<String, String> withOffers(Map<String, String> metadata, @Nullable String digest) {
 		String value = metadata.get(KEY);
 		if (value == null || digest == null) {
 			return metadata;
@@ -116,13 +84,6 @@ final class Announcement {
 		int former = value.indexOf(OFFERS);
 		Map<String, String> changed = new TreeMap<>(metadata);
 		changed.put(KEY, ((former < 0) ? value : value.substring(0, former)) + OFFERS + digest);
-		long excess = Limits.metadataBytes(changed) - Limits.METADATA_BYTES;
-		if (excess > 0) {
-			output.accept(new Output.Notice(Output.Severity.WARN, "full-metadata",
-					"The metadata of this node leaves no room to announce its handlers. Routers may send it "
-							+ "messages for which it has none. Shorten the metadata by " + excess + " bytes"));
-			return metadata;
-		}
 		return changed;
 	}
 
@@ -135,7 +96,7 @@ final class Announcement {
 	}
 
 	private static String text(Set<Flag> flags) {
-		return OWN + flags.stream().map((flag) -> flag.text).collect(Collectors.joining());
+		return M5Wire.SUPPORTS + flags.stream().map((flag) -> flag.text).collect(Collectors.joining());
 	}
 
 	private static String text(List<String> ipAddresses) {
@@ -186,7 +147,7 @@ final class Announcement {
 		}
 		SortedMap<String, String> entries = new TreeMap<>(metadata);
 		entries.remove(KEY);
-		HIDDEN.forEach((key, hidden) -> rename(entries, hidden, key));
+		M5Wire.STANDBY_PORTS.forEach((hidden, key) -> rename(entries, hidden, key));
 		return entries.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(entries);
 	}
 

@@ -74,7 +74,7 @@ final class Commands {
 
 	private static @Nullable RuntimeException putMetadata(JoiningPhase joining, @Nullable Membership membership,
 			Input.PutMetadata put) {
-		if (membership == null && !ProcessMetadata.isOfApplication(put.entries())) {
+		if (membership == null && !ProcessMetadata.isOfProcess(put.entries())) {
 			return new NotMemberException("This node is not a member of a cluster");
 		}
 		try {

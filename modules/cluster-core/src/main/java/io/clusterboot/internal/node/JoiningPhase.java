@@ -304,7 +304,7 @@ final class JoiningPhase {
 		this.statement = (this.statement == Statement.NONE) ? Statement.CURRENT : this.statement;
 		Map<String, String> metadata = Announcement.addTo(this.settings.metadata(),
 				Announcement.initialFlags(this.settings), this.settings.timeoutFactor(), this.ipAddresses, this.output);
-		return Announcement.withOffers(metadata, this.offers, this.output);
+		return Announcement.withOffers(metadata, this.offers);
 	}
 
 	void announceOffers(String digest) {

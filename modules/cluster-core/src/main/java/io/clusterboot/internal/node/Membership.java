@@ -451,7 +451,7 @@ final class Membership implements LocalMembership {
 	}
 
 	private void updateMetadata(Map<String, String> metadata) {
-		updateData(ownData().withMetadata(Announcement.withOffers(metadata, this.offers, this.output)));
+		updateData(ownData().withMetadata(Announcement.withOffers(metadata, this.offers)));
 	}
 
 	void reportLoad(MemberLoad load) {

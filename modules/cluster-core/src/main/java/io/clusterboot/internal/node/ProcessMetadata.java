@@ -5,27 +5,28 @@ import java.util.TreeMap;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.Member;
+import io.clusterboot.internal.MetadataRoom;
 import io.clusterboot.settings.ClusterSettings;
 
 /**
  * The metadata of the application belongs to its process: it can be put before the join,
- * and each incarnation joins with it. An entry that a feature puts under a reserved key
- * is a statement of one incarnation, such as that its row is in the database.
+ * and each incarnation joins with it. So do its standby and its types of entities, which
+ * thereby keep their room. Any other entry under a reserved key is a statement of one
+ * incarnation, such as that its row is in the database.
  */
 public final class ProcessMetadata {
-
-	private static final String RESERVED = "clusterboot.";
 
 	private ProcessMetadata() {
 	}
 
-	/** Returns whether entries are those of the application. */
-	public static boolean isOfApplication(Map<String, String> entries) {
-		return entries.isEmpty() || entries.keySet().stream().anyMatch(ProcessMetadata::isOfApplication);
+	/** Returns whether entries belong to the process. */
+	public static boolean isOfProcess(Map<String, String> entries) {
+		return entries.isEmpty() || entries.keySet().stream().anyMatch(ProcessMetadata::isOfProcess);
 	}
 
-	private static boolean isOfApplication(String key) {
-		return !key.startsWith(RESERVED) || key.equals(Member.STANDBY_KEY);
+	private static boolean isOfProcess(String key) {
+		return !key.startsWith(MetadataRoom.RESERVED_PREFIX) || key.equals(Member.STANDBY_KEY)
+				|| key.equals(MetadataRoom.ENTITIES_KEY);
 	}
 
 	/**
@@ -35,7 +36,7 @@ public final class ProcessMetadata {
 	public static ClusterSettings put(ClusterSettings settings, Map<String, String> entries) {
 		Map<String, String> metadata = new TreeMap<>(settings.metadata());
 		entries.forEach((key, value) -> {
-			if (isOfApplication(key) || metadata.containsKey(key)) {
+			if (isOfProcess(key) || metadata.containsKey(key)) {
 				metadata.put(key, value);
 			}
 		});

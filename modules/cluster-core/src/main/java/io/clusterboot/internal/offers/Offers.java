@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Offers {
 
-	/** These 48 bits fit into the room that the metadata has left. */
+	/** The room of the digest in the metadata is for 48 bits. */
 	public static final int DIGEST_LENGTH = 8;
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();

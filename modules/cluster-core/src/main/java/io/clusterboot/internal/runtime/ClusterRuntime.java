@@ -419,10 +419,10 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 	@Override
 	public CompletableFuture<Void> putMetadata(Map<String, String> entries) {
 		Map<String, String> copy = Map.copyOf(entries);
-		if (!ProcessMetadata.isOfApplication(copy)) {
+		if (!ProcessMetadata.isOfProcess(copy)) {
 			return submit((command) -> new Input.PutMetadata(command, copy));
 		}
-		CompletableFuture<Void> done = putApplicationMetadata(copy);
+		CompletableFuture<Void> done = putProcessMetadata(copy);
 		Future<?> unused = done.whenComplete((result, failure) -> {
 			if (failure instanceof InvalidSettingException) {
 				this.services.notices()
@@ -433,7 +433,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		return done;
 	}
 
-	private synchronized CompletableFuture<Void> putApplicationMetadata(Map<String, String> entries) {
+	private synchronized CompletableFuture<Void> putProcessMetadata(Map<String, String> entries) {
 		if (this.bound != null || this.closed) {
 			return submit((command) -> new Input.PutMetadata(command, entries));
 		}

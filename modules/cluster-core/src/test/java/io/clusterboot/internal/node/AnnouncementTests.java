@@ -1,6 +1,7 @@
 package io.clusterboot.internal.node;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +9,8 @@ import java.util.Set;
 import io.clusterboot.Capability;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.MetadataRoom;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.Test;
@@ -16,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests for {@link Announcement}. Other builds read its key and its names, so they are
@@ -39,11 +43,12 @@ class AnnouncementTests {
 	}
 
 	@Test
-	void hidesThePortsOfAMemberOnStandbyFromOlderBuilds() {
+	void publishesThePortsOfAMemberOnStandbyAndReadsThoseThatM5Hides() {
 		Map<String, String> entries = Map.of("clusterboot.standby", "true", "http-port", "80", "grpc-port", "90");
-		assertThat(publish(entries)).doesNotContainKeys("http-port", "grpc-port");
-		assertThat(Announcement.removeFrom(publish(entries))).isEqualTo(entries);
-		assertThat(publish(Map.of("clusterboot.standby", "false", "http-port", "80"))).containsKey("http-port");
+		assertThat(publish(entries)).containsAllEntriesOf(entries);
+		assertThat(Announcement
+			.removeFrom(Map.of(KEY, OWN, "clusterboot.standby", "true", "http~port", "80", "grpc~port", "90")))
+			.isEqualTo(entries);
 	}
 
 	@ParameterizedTest
@@ -87,26 +92,23 @@ class AnnouncementTests {
 	}
 
 	@Test
-	void ipAddressesDoNotTakeTheRoomOfTheCapabilities() {
-		String rest = "x".repeat(Limits.METADATA_BYTES - KEY.length() - (OWN + ",+forwarded,+keys-wait").length() - 5);
-		assertThat(Announcement.addTo(Map.of("a", rest), Set.of(), 1, List.of("10.0.0.5"), this.outputs::add))
-			.containsEntry(KEY, OWN);
+	void theLongestAnnouncementFitsNextToFullMetadata() {
+		List<String> addresses = Collections.nCopies(Limits.IP_ADDRESSES, "fd00:1111:2222:3333:4444:5555:6666:7777");
+		Map<String, String> full = Map.of("a", "x".repeat(MetadataRoom.APPLICATION_BYTES - 1), "clusterboot.entities",
+				"x".repeat(446));
+		Map<String, String> published = Announcement.withOffers(Announcement.addTo(full,
+				Set.of(Announcement.Flag.values()), Validity.MAX_FACTOR, addresses, this.outputs::add), "12345678");
+		assertThat(Announcement.ipAddresses(published)).isEqualTo(addresses);
+		assertThatNoException().isThrownBy(() -> MetadataRoom.check("metadata", published));
 	}
 
 	@Test
-	void theDigestOfTheOffersFitsWhereverTheCapabilitiesFit() {
-		String rest = "x".repeat(Limits.METADATA_BYTES - KEY.length() - (OWN + ",+forwarded,+keys-wait").length() - 1);
-		Map<String, String> published = Announcement.withFlags(publish(Map.of("a", rest)),
-				Set.of(Announcement.Flag.FORWARDED));
-		published = Announcement.withOffers(published, "earlier1", this.outputs::add);
-		published = Announcement.withOffers(published, "present2", this.outputs::add);
+	void theDigestOfTheOffersComesLastAndIsReplaced() {
+		Map<String, String> published = Announcement.withFlags(publish(Map.of()), Set.of(Announcement.Flag.FORWARDED));
+		published = Announcement.withOffers(Announcement.withOffers(published, "earlier1"), "present2");
 		assertThat(published).containsEntry(KEY, OWN + ",+forwarded,#present2");
 		assertThat(Announcement.offers(published)).isEqualTo("present2");
 		assertThat(Announcement.offers(Map.of(KEY, OWN + ",#present2,later"))).isEqualTo("present2");
-		assertThat(this.outputs).isEmpty();
-		published = Announcement.withFlags(published, Set.of(Announcement.Flag.values()));
-		assertThat(Announcement.offers(Announcement.withOffers(published, "present2", this.outputs::add))).isNull();
-		assertThat(this.outputs).singleElement().asString().contains("WARN", "its handlers", "by 10 bytes");
 	}
 
 	@Test
@@ -126,25 +128,9 @@ class AnnouncementTests {
 	}
 
 	@Test
-	void isLeftOutIfItExceedsTheLimitByOneByte() {
-		String fitting = "ä"
-				+ "x".repeat(Limits.METADATA_BYTES - KEY.length() - (OWN + ",+forwarded,+keys-wait").length() - 3);
-		assertThat(publish(Map.of("a", fitting))).containsKey(KEY);
-		assertThat(this.outputs).isEmpty();
-		assertThat(publish(Map.of("ab", fitting))).isEqualTo(Map.of("ab", fitting));
-		assertThat(this.outputs).singleElement().asString().contains("WARN", "no room", "by 1 bytes");
-	}
-
-	@Test
 	void replacesAValueOfTheApplication() {
 		assertThat(publish(Map.of(KEY, "later"))).isEqualTo(Map.of(KEY, OWN));
 		assertThat(this.outputs).singleElement().asString().contains("WARN", KEY + " is reserved");
-	}
-
-	@Test
-	void aValueOfTheApplicationIsNotPublishedIfThereIsNoRoom() {
-		String rest = "x".repeat(Limits.METADATA_BYTES - KEY.length() - 2);
-		assertThat(publish(Map.of(KEY, "y", "a", rest))).containsOnlyKeys("a");
 	}
 
 	private Map<String, String> publish(Map<String, String> entries) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import io.clusterboot.Capability;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.MetadataRoom;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class CapabilitiesOverGrpcTests {
 
-	private static final Map<String, String> FULL = Map.of("a", "x".repeat(Limits.METADATA_BYTES - 1));
+	private static final Map<String, String> FULL = Map.of("a", "x".repeat(MetadataRoom.APPLICATION_BYTES - 1));
 
 	private final TestCluster cluster = new TestCluster();
 
@@ -31,7 +31,7 @@ class CapabilitiesOverGrpcTests {
 	@Test
 	void formingAndJoiningNodesAnnounceWithoutChangingTheMetadataOfApplications() {
 		this.cluster.form(2);
-		awaitAllSupport(true);
+		awaitAllSupport();
 		assertThat(this.cluster.node(0).state().members()).extracting(Member::metadata).containsOnly(Map.of());
 	}
 
@@ -43,12 +43,15 @@ class CapabilitiesOverGrpcTests {
 		this.cluster.awaitAgreement(2);
 		Member member = this.cluster.node(0).state().member(full.self()).orElseThrow();
 		assertThat(member.metadata()).isEqualTo(FULL);
-		assertThat(member.supports(Capability.ANNOUNCEMENTS)).isFalse();
+		awaitAllSupport();
 		assertThat(full.putMetadata(Map.of("a", "short"))).succeedsWithin(Patience.LIMIT);
-		awaitAllSupport(true);
 		assertThat(full.putMetadata(FULL)).succeedsWithin(Patience.LIMIT);
-		awaitAllSupport(false);
-		assertThat(this.cluster.node(0).state().member(full.self()).orElseThrow().metadata()).isEqualTo(FULL);
+		assertThat(full.putMetadata(Map.of("b", ""))).failsWithin(Patience.LIMIT)
+			.withThrowableThat()
+			.withMessageContaining("have 3073 bytes, but the limit is 3072");
+		this.cluster.await("the metadata is full again",
+				() -> this.cluster.node(0).state().member(full.self()).orElseThrow().metadata().equals(FULL));
+		awaitAllSupport();
 	}
 
 	@Test
@@ -60,14 +63,14 @@ class CapabilitiesOverGrpcTests {
 		assertThat(this.cluster.node(0).down(before.address())).succeedsWithin(Duration.ofSeconds(5));
 		this.cluster.await("a new incarnation", () -> !removed.self().equals(before));
 		this.cluster.awaitAgreement(2);
-		awaitAllSupport(true);
+		awaitAllSupport();
 	}
 
-	private void awaitAllSupport(boolean expected) {
-		this.cluster.await("allSupport is " + expected,
+	private void awaitAllSupport() {
+		this.cluster.await("all announce",
 				() -> this.cluster.nodes()
 					.stream()
-					.allMatch((node) -> node.state().allSupport(Capability.ANNOUNCEMENTS) == expected));
+					.allMatch((node) -> node.state().allSupport(Capability.ANNOUNCEMENTS)));
 	}
 
 }

@@ -48,12 +48,13 @@ class MetadataOverGrpcTests {
 		ClusterRuntime node = this.cluster.form(2).node(1);
 		assertThat(node.putMetadata(Map.of("shelf", "7"))).succeedsWithin(Patience.LIMIT);
 		assertThat(node.putMetadata(Map.of("clusterboot.feature", "on"))).succeedsWithin(Patience.LIMIT);
+		assertThat(node.putMetadata(Map.of("clusterboot.entities", "cart"))).succeedsWithin(Patience.LIMIT);
 		assertThat(node.putMetadata(Map.of("shelf", "x".repeat(5000)))).failsWithin(Patience.LIMIT);
 		NodeId former = node.self();
 		assertThat(this.cluster.node(0).down(former.address())).succeedsWithin(Patience.LIMIT);
 		this.cluster.await("a new incarnation", () -> !node.self().equals(former));
 		assertThat(node.putMetadata(Map.of("outside", "8"))).succeedsWithin(Patience.LIMIT);
-		awaitMetadata(node, Map.of("shelf", "7", "outside", "8"));
+		awaitMetadata(node, Map.of("shelf", "7", "outside", "8", "clusterboot.entities", "cart"));
 	}
 
 	@Test

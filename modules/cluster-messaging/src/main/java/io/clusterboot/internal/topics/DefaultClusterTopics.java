@@ -70,12 +70,11 @@ public final class DefaultClusterTopics implements ClusterTopics, AutoCloseable 
 
 	/**
 	 * Lets a node that has no means to publish join with that fact, so that its crash
-	 * causes no gap. It takes no room that the metadata of the application may need.
+	 * causes no gap.
 	 */
 	public static void declareUnused(Cluster cluster) {
 		ClusterRuntime.of(cluster)
-			.filter((node) -> !node.initialMetadata().containsKey(TopicProtocol.FLAG)
-					&& Limits.metadataBytes(node.initialMetadata()) < Limits.METADATA_BYTES / 2)
+			.filter((node) -> !node.initialMetadata().containsKey(TopicProtocol.FLAG))
 			.ifPresent((node) -> node.putInitialMetadata(TopicProtocol.UNUSED));
 	}
 

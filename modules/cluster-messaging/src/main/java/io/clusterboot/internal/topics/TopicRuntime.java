@@ -19,7 +19,6 @@ import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
-import io.clusterboot.InvalidSettingException;
 import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.Alarm;
@@ -321,19 +320,6 @@ final class TopicRuntime {
 		read(() -> List.copyOf(this.inboxes.values())).forEach((inbox) -> inbox.fail(failure));
 	}
 
-	private void onAnnounced(@Nullable Throwable failure) {
-		if (failure instanceof InvalidSettingException) {
-			String reason = "The metadata of this node leaves no room to announce its topics. Shorten the metadata by 40 bytes";
-			Loggers.MESSAGING.error("This node can neither publish nor receive. {}, "
-					+ "and restart this node. Until then, it exchanges no events, cache evictions or "
-					+ "WebSocket messages with other members", reason);
-			this.callbacks.execute(() -> fail(new UndeliveredException(Reason.NOT_CONNECTED, reason, false)));
-		}
-		else if (failure != null) {
-			Loggers.MESSAGING.debug("The membership ended before topics were announced", failure);
-		}
-	}
-
 	/** Always returns true, because the protocol repeats what was lost. */
 	private boolean onNotSent(UndeliveredException failure) {
 		if (failure.reason() == Reason.PAYLOAD_TOO_LARGE) {
@@ -382,8 +368,10 @@ final class TopicRuntime {
 		@Override
 		public void announce(Map<String, String> metadata) {
 			later(0, () -> {
-				Future<?> unused = TopicRuntime.this.cluster.putMetadata(metadata)
-					.whenComplete((done, failure) -> onAnnounced(failure));
+				Future<?> unused = TopicRuntime.this.cluster.putMetadata(metadata).exceptionally((failure) -> {
+					Loggers.MESSAGING.debug("The membership ended before topics were announced", failure);
+					return null;
+				});
 			});
 		}
 

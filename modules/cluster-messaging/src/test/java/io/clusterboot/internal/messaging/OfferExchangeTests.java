@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.MetadataRoom;
 import io.clusterboot.internal.offers.Offer;
 import io.clusterboot.internal.offers.Offer.Kind;
 import io.clusterboot.internal.offers.OfferList;
@@ -46,8 +47,7 @@ class OfferExchangeTests {
 		try (Nodes nodes = new Nodes(1, Nodes.patientSettings().toBuilder().maxPayloadBytes(1024).build())) {
 			Nodes.Node worker = nodes.add(Nodes.patientSettings());
 			nodes.announcing();
-			// the most that leaves room for the capabilities
-			Map<String, String> metadata = Map.of("a", "x".repeat(4010));
+			Map<String, String> metadata = Map.of("a", "x".repeat(MetadataRoom.APPLICATION_BYTES - 1));
 			assertThat(worker.runtime().putMetadata(metadata)).succeedsWithin(Patience.LIMIT);
 			IntStream.range(0, 5000).forEach((number) -> handle(worker, "Größen.method" + number + "(String,int)"));
 			await(nodes, "Größen.method4999(String,int)", Offered.YES);

@@ -308,16 +308,18 @@ class ClusterTopicsTests {
 	}
 
 	@Test
-	void aNodeWithoutRoomForItsFlagFailsInsteadOfPublishingUnheard() {
-		assertThat(this.nodes.node(0).runtime().putMetadata(Map.of("full", "x".repeat(4080))))
+	void aNodeWithFullMetadataPublishesAndReceives() throws InterruptedException {
+		assertThat(this.nodes.node(0).runtime().putMetadata(Map.of("k", "x".repeat(3071))))
 			.succeedsWithin(Patience.LIMIT);
-		this.there.topic("prices", String.class);
-		Nodes.await("the other flag is known", () -> hasFlag(0, 1));
 		Topic<String> prices = this.here.topic("prices", String.class);
-		assertThat(prices.subscribe(new Recorder<>()).ready()).failsWithin(Patience.LIMIT)
-			.withThrowableThat()
-			.withMessageContaining("Shorten the metadata");
-		assertThatExceptionOfType(UndeliveredException.class).isThrownBy(() -> prices.publish("ACME"));
+		Topic<String> remote = this.there.topic("prices", String.class);
+		Nodes.await("the flags are known", () -> hasFlag(0, 1) && hasFlag(1, 0));
+		Recorder<String> atFull = subscribe(prices);
+		Recorder<String> atOther = subscribe(remote);
+		prices.publish("from the full node");
+		assertThat(atOther.take(1)).containsExactly("from the full node");
+		remote.publish("to the full node");
+		Nodes.await("it arrives", () -> atFull.seen.contains("to the full node"));
 	}
 
 	@Test

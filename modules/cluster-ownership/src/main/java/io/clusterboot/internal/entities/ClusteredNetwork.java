@@ -1,10 +1,12 @@
 package io.clusterboot.internal.entities;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -15,7 +17,6 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LoadChangedEvent;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.protocol.LeaderAbsence;
 import io.clusterboot.internal.entities.protocol.Reply;
@@ -46,7 +47,6 @@ import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.ownership.OwnedKey;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /** Carries entities over the messages and the locks of a cluster. */
 final class ClusteredNetwork implements EntityNetwork {
@@ -153,13 +153,6 @@ final class ClusteredNetwork implements EntityNetwork {
 
 	@Override
 	public Runnable serve(EntityHost host) {
-		Map<String, String> entry = Map.of(Hosts.METADATA_KEY, String.join(",", host.typeNames()));
-		long excess = Limits.metadataBytes(this.cluster.initialMetadata()) + Limits.metadataBytes(entry)
-				- Limits.METADATA_BYTES;
-		if (excess > 0) {
-			throw new InvalidSettingException("clusterboot.metadata",
-					"it leaves no room for the types of entities. Shorten it by " + excess + " bytes");
-		}
 		Runnable calls = this.messenger.handle(HandlerRegistration
 			.of(InternalHandlers.ENTITIES, (message) -> onRequest(host, message), EntityRequest.class)
 			.runningOnEventLoop());
@@ -172,10 +165,10 @@ final class ClusteredNetwork implements EntityNetwork {
 		Runnable questions = Question.ENTITY.answer(this.messenger, host::find);
 		Cluster.Subscription events = NodeServices.observe(this.cluster, (event) -> {
 			if (!(event instanceof LoadChangedEvent)) {
-				publish(entry);
 				host.wake();
 			}
 		});
+		announce(host.typeNames());
 		return () -> {
 			events.close();
 			calls.run();
@@ -184,22 +177,13 @@ final class ClusteredNetwork implements EntityNetwork {
 		};
 	}
 
-	/** Each incarnation of a node starts without the entry. */
-	@SuppressWarnings("FutureReturnValueIgnored") // the next event tries again
-	private void publish(Map<String, String> entry) {
-		if (this.cluster.state()
-			.selfMember()
-			.filter((self) -> !self.metadata().entrySet().containsAll(entry.entrySet()))
-			.isPresent()) {
-			this.cluster.putMetadata(entry).whenComplete((done, failure) -> {
-				if (failure != null) {
-					this.cluster.services()
-						.notices()
-						.log(isMember() ? Level.WARN : Level.DEBUG, "entities.not-announced",
-								"This member cannot announce its entities, so it hosts none: " + failure.getMessage()
-										+ ". If the metadata of this node is full, shorten your entries");
-				}
-			});
+	/** Waits for the node, so that names without room fail the start. */
+	private void announce(Collection<String> types) {
+		try {
+			this.cluster.putMetadata(Map.of(Hosts.METADATA_KEY, String.join(",", types))).join();
+		}
+		catch (CompletionException ex) {
+			throw (ex.getCause() instanceof InvalidSettingException refusal) ? refusal : ex;
 		}
 	}
 

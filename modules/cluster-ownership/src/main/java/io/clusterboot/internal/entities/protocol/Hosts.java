@@ -12,6 +12,7 @@ import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.MetadataRoom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ public record Hosts(NodeId self, boolean leaving, boolean standby, Set<NodeId> a
 		List<NodeId> up) {
 
 	/** The entry of the metadata in which a host lists its types, with commas. */
-	public static final String METADATA_KEY = "clusterboot.entities";
+	public static final String METADATA_KEY = MetadataRoom.ENTITIES_KEY;
 
 	/** Finds the hosts of a type. */
 	public static Hosts of(ClusterState state, String type) {

@@ -12,7 +12,6 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.Member;
 import io.clusterboot.MemberEvent;
-import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
@@ -85,12 +84,8 @@ public final class ReplicaWatch implements SmartLifecycle {
 			requireNoOpenItems(this.reporter.report());
 		}
 		this.passed = true;
-		Map<String, String> name = Map.of(APPLICATION_KEY, this.application);
-		// The name must not take room that the application or its entities need
-		if (this.cluster instanceof ClusterRuntime runtime && !nameIn(runtime.state()).equals(runtime.state().name())
-				&& Limits.metadataBytes(runtime.initialMetadata()) + Limits.metadataBytes(name) < Limits.METADATA_BYTES
-						/ 2) {
-			runtime.putInitialMetadata(name);
+		if (this.cluster instanceof ClusterRuntime runtime && !nameIn(runtime.state()).equals(runtime.state().name())) {
+			runtime.putInitialMetadata(Map.of(APPLICATION_KEY, this.application));
 		}
 		this.subscription = NodeServices.observe(this.cluster, this::onEvent);
 	}
