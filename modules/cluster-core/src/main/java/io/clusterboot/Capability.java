@@ -1,10 +1,10 @@
 package io.clusterboot;
 
 /**
- * A part of the protocol that the first release does not have. Each member announces the
- * capabilities of its build, so that builds can run together in a rolling update: a node
- * uses a capability only with members that {@link Member#supports support} it, or once
- * {@link ClusterState#allSupport all members do}.
+ * A part of the protocol that a member announces, so that builds can run together in a
+ * rolling update: a node uses a new part only with members that {@link Member#supports
+ * support} it, or once {@link ClusterState#allSupport all members do}. Each supported
+ * build has all present constants.
  * <p>
  * Later versions add constants. The name of a constant in lower case is its name on the
  * wire.

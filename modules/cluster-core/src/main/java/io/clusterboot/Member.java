@@ -117,10 +117,7 @@ public final class Member {
 		return this.roles.contains(role);
 	}
 
-	/**
-	 * Returns whether the member has announced a capability. A member of the first
-	 * release announces none.
-	 */
+	/** Returns whether the member has announced a capability. */
 	public boolean supports(Capability capability) {
 		return this.capabilities.contains(capability);
 	}

@@ -287,7 +287,7 @@ class RouterOffersTests {
 	}
 
 	@Test
-	void aStartedSingletonIsPreferredToMembersOfEarlierVersions() {
+	void aStartedSingletonIsPreferredToMembersWithoutAList() {
 		up(1, QUOTE, new Offer(Kind.SINGLETON, "quote", "master"));
 		up(2, QUOTE);
 		this.at.members.up(3);

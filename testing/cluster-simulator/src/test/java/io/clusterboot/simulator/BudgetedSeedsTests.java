@@ -75,8 +75,7 @@ class BudgetedSeedsTests {
 			.toList();
 
 		assertThat(results).flatMap(Result::violations).isEmpty();
-		assertThat(results.stream().mapToLong(Result::falsePositives).sum()).as("0.1.0-M3 has 86")
-			.isLessThanOrEqualTo(86);
+		assertThat(results.stream().mapToLong(Result::falsePositives).sum()).isLessThanOrEqualTo(86);
 	}
 
 	/** The longest runs come first, to keep all processors busy. */

@@ -15,7 +15,7 @@ public enum Offered {
 	/** The member has announced a list, which takes long to arrive. */
 	OVERDUE,
 
-	/** The member announces no list, as with 0.1.0-M4 and earlier releases. */
+	/** The member announces no list, or its metadata has not arrived. */
 	UNKNOWN
 
 }

@@ -7,7 +7,7 @@
  * digest of its {@link io.clusterboot.internal.offers.OfferList}. Another member asks for
  * a list if it knows none with that digest, so replicas and idle members ask nothing.
  * <p>
- * To announce something new, add a kind. Earlier builds skip it.
+ * To announce something new, add a kind. A node skips the kinds that it does not know.
  */
 @NullMarked
 package io.clusterboot.internal.offers;

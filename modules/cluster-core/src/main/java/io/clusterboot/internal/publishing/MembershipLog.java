@@ -41,8 +41,6 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 
 	private final PrimaryGroupLog group;
 
-	private final CapabilityLog capabilities;
-
 	private boolean inside;
 
 	private long joinedView;
@@ -57,13 +55,11 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 		this.logger = logger;
 		this.notices = new Notices(logger);
 		this.group = new PrimaryGroupLog(logger, Clock.systemDefaultZone(), timer, lateness);
-		this.capabilities = new CapabilityLog(logger);
 	}
 
 	/** Called for each state, after the events that lead to it. */
 	void observe(ClusterState state) {
 		this.group.observe(state);
-		this.capabilities.observe(state);
 	}
 
 	@Override

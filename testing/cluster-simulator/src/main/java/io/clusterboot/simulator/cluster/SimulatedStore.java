@@ -24,8 +24,7 @@ public enum SimulatedStore {
 	KUBERNETES,
 
 	/**
-	 * The same lease without deputies, as the first release and stores of applications
-	 * use it.
+	 * The same lease without deputies, as stores of applications use it.
 	 */
 	PLAIN;
 

@@ -271,7 +271,7 @@ public final class RandomSchedules {
 			return new BaseSchedule(seedless, List.of(), this.reserve);
 		}
 
-		/** Some nodes use the witness as the first release does. */
+		/** Some nodes use the witness without deputies. */
 		BaseSchedule withSomePlainStores(Random random) {
 			List<Integer> some = nodes().stream().filter((node) -> random.nextBoolean()).toList();
 			return (some.isEmpty() || !this.seeds.isEmpty()) ? this
