@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class FailureDetectorProbeTests {
 
-	private static final List<NodeId> SUBJECTS = Some.nodes(2, 3, 4, 5);
+	private static final List<NodeId> SUBJECTS = Some.nodes(2, 3);
 
 	private final List<Output> outputs = new ArrayList<>();
 
@@ -28,8 +28,8 @@ class FailureDetectorProbeTests {
 	private final Links links = new Links(this.membership, 1);
 
 	@Test
-	void allSubjectsAreProbedTogetherEverySecond() {
-		this.membership.update(Some.up(5).live());
+	void theSubjectsOnTheFirstRingAreProbedTogetherEverySecond() {
+		this.membership.update(Some.up(3).live());
 		FailureDetector failureDetector = new FailureDetector(this.membership, this.links, 0);
 		SUBJECTS.forEach((peer) -> {
 			this.links.dial(peer, 0, 0);
@@ -38,7 +38,7 @@ class FailureDetectorProbeTests {
 		Map<Long, Integer> probes = new TreeMap<>();
 		long now = 0;
 		while (now < 12_000) {
-			failureDetector.observe(Set.copyOf(SUBJECTS.subList(0, (int) Math.min(4, 1 + now / 300))), (id) -> false,
+			failureDetector.observe(Set.copyOf(SUBJECTS.subList(0, (int) Math.min(2, 1 + now / 300))), (id) -> false,
 					now);
 			this.outputs.clear();
 			failureDetector.onWakeUp(now, now);
@@ -53,7 +53,7 @@ class FailureDetectorProbeTests {
 			SUBJECTS.forEach((peer) -> failureDetector.onFrame(peer, time));
 			now = Math.max(now + 1, Math.min(failureDetector.deadline(), now + 50));
 		}
-		assertThat(probes.values()).containsOnly(4);
+		assertThat(probes.values()).containsOnly(2);
 		assertThat(probes).hasSizeBetween(8, 12);
 		List<Long> times = List.copyOf(probes.keySet());
 		for (int i = 1; i < times.size(); i++) {

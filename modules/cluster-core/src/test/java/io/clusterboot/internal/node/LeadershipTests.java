@@ -76,8 +76,9 @@ class LeadershipTests {
 		member.act(1000);
 		assertThat(member.keys.term()).extracting(KeyTerm::since, KeyTerm::until, KeyTerm::renewedAt)
 			.containsExactly(2L, 3500L, 1000L);
-		member.act(3500);
-		assertThat(member.keys.term().hasEnded()).as("votes that come too late do not continue it").isTrue();
+		member.ballot += 2;
+		member.act(3600);
+		assertThat(member.keys.term().hasEnded()).as("votes that another term has had do not continue it").isTrue();
 	}
 
 	@Test

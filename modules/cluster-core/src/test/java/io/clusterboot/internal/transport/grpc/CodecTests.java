@@ -272,8 +272,10 @@ class CodecTests {
 				Combinators.combine(Arbitraries.of(Rejection.class), messages(), ids()).as(Frame.Rejected::new),
 				Combinators.combine(number, number, deltas(), seenSets()).as(Frame.Gossip::new),
 				number.map(Frame.GossipAck::new), Combinators.combine(number, digests()).as(Frame.Probe::new),
-				Combinators.combine(number, digests()).as(Frame.ProbeAck::new), number.map(Frame.VoteRequest::new),
-				Combinators.combine(number, Arbitraries.of(true, false)).as(Frame.Vote::new),
+				Combinators.combine(number, digests()).as(Frame.ProbeAck::new),
+				number.map((sentAt) -> new Frame.VoteRequest(sentAt, 1, 0, 0, null, 1, 0)),
+				Combinators.combine(number, Arbitraries.of(true, false))
+					.as((sentAt, granted) -> new Frame.Vote(sentAt, granted, 1, 0, 0, null)),
 				Arbitraries.just(new Frame.VoteRelease()),
 				Combinators.combine(Arbitraries.longs(), ids()).as(Frame.IndirectProbeRequest::new),
 				Combinators.combine(Arbitraries.longs(), ids(), Arbitraries.of(Frame.IndirectProbeOutcome.class))
