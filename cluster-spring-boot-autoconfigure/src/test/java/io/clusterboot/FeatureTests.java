@@ -34,7 +34,7 @@ class FeatureTests {
 							+ "RunRecord ScheduledCall SingletonJobs SpareThreads SpringCron TriggerPolicy"),
 			Map.entry("load", ""),
 			Map.entry("messaging", "AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
-					+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour EncodedPayload GenericTypes "
+					+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour GenericTypes "
 					+ "Invocation JsonCodec MessageThreads PayloadHints ReturnTypeAdapter ServiceMethod"),
 			Map.entry("ownership",
 					"CheckpointKeeper DaemonThreads DefaultClusterLocks LockClaim LockName NodeStart "

@@ -78,17 +78,11 @@ public final class Codecs {
 
 	/** Returns the name on the wire of a payload, which may be a {@link TypedPayload}. */
 	static String nameOf(Object payload) {
-		if (payload instanceof EncodedPayload encoded) {
-			return encoded.type();
-		}
 		return MessageNames.of(((payload instanceof TypedPayload typed) ? typed.value() : payload).getClass());
 	}
 
 	/** Encodes a payload, which may be a {@link TypedPayload}. */
 	byte[] encode(Object payload) {
-		if (payload instanceof EncodedPayload encoded) {
-			return encoded.bytes();
-		}
 		return (payload instanceof TypedPayload typed) ? encode(typed.value(), typed.type())
 				: of(payload.getClass()).encode(payload);
 	}
