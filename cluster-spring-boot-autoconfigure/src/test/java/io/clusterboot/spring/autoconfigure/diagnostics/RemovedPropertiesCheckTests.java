@@ -9,7 +9,6 @@ import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.util.TestPropertyValues;
-import org.springframework.boot.test.util.TestPropertyValues.Type;
 import org.springframework.core.env.StandardEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -22,7 +21,8 @@ class RemovedPropertiesCheckTests {
 	@CsvSource({ "clusterboot.shutdown-timeout, MAP, true", "clusterboot.shutdownTimeout, MAP, true",
 			"CLUSTERBOOT_SHUTDOWN_TIMEOUT, SYSTEM_ENVIRONMENT, true",
 			"CLUSTERBOOT_SHUTDOWNTIMEOUT, SYSTEM_ENVIRONMENT, true", "clusterboot.shutdown-timeout, MAP, false" })
-	void aRemovedPropertyFailsTheStartAndNamesItsSuccessors(String name, Type source, boolean enabled) {
+	void aRemovedPropertyFailsTheStartAndNamesItsSuccessors(String name, TestPropertyValues.Type source,
+			boolean enabled) {
 		StandardEnvironment environment = new StandardEnvironment();
 		TestPropertyValues.of(name + "=20s").applyTo(environment, source);
 		SpringApplicationBuilder application = new SpringApplicationBuilder(Object.class).environment(environment)
