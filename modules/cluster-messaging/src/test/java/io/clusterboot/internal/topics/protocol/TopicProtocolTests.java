@@ -3,7 +3,9 @@ package io.clusterboot.internal.topics.protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
+import io.clusterboot.Capability;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberRemovedEvent;
@@ -16,10 +18,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests how long a {@link TopicProtocol} waits for a publisher that has left. */
-class EndMarkTests implements TopicOutput {
+/** Tests for {@link TopicProtocol}. The simulator has those with several members. */
+class TopicProtocolTests implements TopicOutput {
 
 	private final List<Delivery> deliveries = new ArrayList<>();
+
+	private final List<NodeId> askedAsHub = new ArrayList<>();
+
+	@ParameterizedTest
+	@CsvSource({ "true, 1", "false, 2" })
+	void theLeaderIsTheHubUnlessItAnnouncesNothing(boolean announces, int hub) {
+		Member leader = announces ? member(1) : member(1).toBuilder().capabilities(Set.of()).build();
+		ClusterState state = state(member(3), leader, member(2)).toBuilder().leader(leader.id()).build();
+		TopicProtocol protocol = new TopicProtocol(state, 3, TopicLimits.forBatchesOf(65_536), this);
+		protocol.start(0);
+		protocol.subscribe("news", false, 0);
+		assertThat(this.askedAsHub).containsExactly(member(hub).id());
+	}
 
 	@ParameterizedTest
 	@CsvSource({ "1, 2000", "4, 8000" })
@@ -45,6 +60,7 @@ class EndMarkTests implements TopicOutput {
 	private static Member member(int number) {
 		return Member.builder(new NodeId(new NodeAddress("host", number), 1))
 			.status(MemberStatus.UP)
+			.capabilities(Set.of(Capability.values()))
 			.metadata(TopicProtocol.flagOf(number))
 			.build();
 	}
@@ -56,6 +72,9 @@ class EndMarkTests implements TopicOutput {
 
 	@Override
 	public void send(NodeId to, TopicFrame frame) {
+		if (frame instanceof TopicFrame.RoundRequest) {
+			this.askedAsHub.add(to);
+		}
 	}
 
 	@Override
