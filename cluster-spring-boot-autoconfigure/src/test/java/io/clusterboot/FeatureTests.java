@@ -33,9 +33,10 @@ class FeatureTests {
 							+ "JobDefinition JobReports LocalJob OncePolicy ReactiveMethodRunnable Retirement SchedulePolicy "
 							+ "RunRecord ScheduledCall SingletonJobs SpareThreads SpringCron TriggerPolicy"),
 			Map.entry("load", ""),
-			Map.entry("messaging", "AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
-					+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour GenericTypes "
-					+ "Invocation JsonCodec MessageThreads PayloadHints ReturnTypeAdapter ServiceMethod"),
+			Map.entry("messaging",
+					"AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
+							+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour GenericTypes "
+							+ "Invocation JsonCodec MessageThreads PayloadHints ReturnTypeAdapter ServiceMethod"),
 			Map.entry("ownership",
 					"CheckpointKeeper DaemonThreads DefaultClusterLocks LockClaim LockName NodeStart "
 							+ "OwnershipRuntime ScheduleReader ShardClaim WatchedHold"),

@@ -94,10 +94,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * <li>Requests for caches and entities wait up to 2 s for the other members. They can be
  * sent to a member that lacks the cache or the entity type. Of the last exception of a
  * failing entity, the first 200 characters are shown.</li>
- * <li>The services lack the handlers of a member whose release does not announce them, or
- * whose list has not arrived yet. A member whose own metadata takes half of the room for
- * metadata does not publish the name of its application, and is listed under the name of
- * the cluster.</li>
+ * <li>The services lack the handlers of a member whose list has not arrived yet.</li>
  * <li>The history keeps up to 100 {@code rejected} entries, and records a node that is
  * rejected repeatedly only every 10 min. The meter {@code clusterboot.joins.rejected}
  * counts all attempts.</li>

@@ -21,6 +21,8 @@ import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
+import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.report.ReplicaReportAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.brave.bridge.BraveCurrentTraceContext;
@@ -51,6 +53,10 @@ import static org.awaitility.Awaitility.await;
 /** Tests for {@link ClusterEntitiesAutoConfiguration}. */
 class ClusterEntitiesAutoConfigurationTests {
 
+	/** The report publishes the name of the application. */
+	private static final AutoConfigurations REPORT = AutoConfigurations.of(ClusterCacheAutoConfiguration.class,
+			ReplicaReportAutoConfiguration.class);
+
 	@Test
 	void memberWithOnlyTheInterfaceCallsTheHostWithinItsTrace() {
 		List<MutableSpan> spans = new CopyOnWriteArrayList<>();
@@ -74,6 +80,40 @@ class ClusterEntitiesAutoConfigurationTests {
 						assertThat(caller).doesNotHaveBean(HostedEntities.class);
 					}));
 		}
+	}
+
+	@Test
+	void hostWithFullMetadataKeepsTheNamesOfItsApplicationAndItsEntities() {
+		member(Counting.class).withConfiguration(REPORT)
+			.withPropertyValues("counter.role=counting", "clusterboot.roles=counting", "clusterboot.name=shop",
+					"spring.application.name=counters", "clusterboot.metadata.k=" + "x".repeat(3071))
+			.run((host) -> member()
+				.withPropertyValues("clusterboot.name=shop",
+						"clusterboot.seed-nodes=" + host.getBean(Cluster.class).self().address())
+				.run((caller) -> {
+					assertThat(counter(caller).add(2)).isEqualTo(2);
+					assertThat(caller.getBean(Cluster.class).state().member(host.getBean(Cluster.class).self()))
+						.hasValueSatisfying(
+								(member) -> assertThat(member.metadata()).containsEntry("k", "x".repeat(3071))
+									.containsEntry("clusterboot.application", "counters"));
+				}));
+	}
+
+	@Test
+	void metadataBeyondTheLimitFailsTheStart() {
+		member().withPropertyValues("clusterboot.metadata.k=" + "x".repeat(3072))
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining("have 3073 bytes, but the limit is 3072"));
+	}
+
+	@Test
+	void namesOfEntitiesWithoutRoomFailTheStart() {
+		member(Counting.class).withConfiguration(REPORT)
+			.withPropertyValues("counter.role=counting", "clusterboot.roles=counting", "clusterboot.name=shop",
+					"spring.application.name=" + "a".repeat(440), "clusterboot.metadata.k=" + "x".repeat(3071))
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("the limit for both is 3538"));
 	}
 
 	private static ObservationRegistry registry(Tracing tracing) {

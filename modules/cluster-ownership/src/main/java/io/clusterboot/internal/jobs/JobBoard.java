@@ -39,11 +39,11 @@ import org.jspecify.annotations.Nullable;
  * pure state machine.
  * <p>
  * The metadata of each member refers to its {@link JobList}. A member tells the others
- * its jobs only if that list has no room. The owner of a job tells all others each
- * change, until they confirm it. The routine changes of a frequent job wait for
- * {@link #hurry}. A new member gets the history from the owner, and from the two oldest
- * members in case the job has none. These two also repeat the history of an owner that
- * has failed, as it may have reached only some of the members. They also give a new
+ * its jobs only if that list is too large for one message. The owner of a job tells all
+ * others each change, until they confirm it. The routine changes of a frequent job wait
+ * for {@link #hurry}. A new member gets the history from the owner, and from the two
+ * oldest members in case the job has none. These two also repeat the history of an owner
+ * that has failed, as it may have reached only some of the members. They also give a new
  * member the {@link CheckpointCopies}.
  */
 final class JobBoard {
@@ -188,7 +188,7 @@ final class JobBoard {
 			.map((self) -> value);
 	}
 
-	/** Tells all members the jobs of this one from now on, as its list has no room. */
+	/** Tells all members the jobs of this one from now on, as its list is too large. */
 	void stopListing() {
 		if (this.listing) {
 			this.listing = false;

@@ -79,7 +79,7 @@ final class JobList {
 					: null;
 		}
 
-		/** Its length is fixed, so a change always finds room in the metadata. */
+		/** Its length is fixed, and has its own room in the metadata. */
 		String text() {
 			return this.digest + "," + HexFormat.of().toHexDigits(this.memberStarted);
 		}

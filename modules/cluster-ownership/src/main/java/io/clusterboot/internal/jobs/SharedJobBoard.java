@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
-import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LoadChangedEvent;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
@@ -244,9 +243,6 @@ final class SharedJobBoard implements AutoCloseable {
 		Future<?> unused = this.cluster.putMetadata(Map.of(JobList.KEY, list)).whenCompleteAsync((done, failure) -> {
 			if (failure != null) {
 				Loggers.OWNERSHIP.debug("The metadata does not name the jobs: {}", String.valueOf(failure));
-			}
-			if (causeOf(failure) instanceof InvalidSettingException) {
-				change(JobBoard::stopListing);
 			}
 			exchangeListsAfter((failure != null) ? RETRY_MS : PAUSE_MS, (board) -> this.publishing = false);
 		}, this.timer);

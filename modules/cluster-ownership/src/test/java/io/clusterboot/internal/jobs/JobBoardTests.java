@@ -166,7 +166,7 @@ class JobBoardTests {
 	}
 
 	@Test
-	void jobsAreSentToAllIfTheMetadataHasNoRoom() {
+	void jobsAreSentToAllIfTheirListIsTooLarge() {
 		NodeId member = join(JobRelation.JOB_RELATION_CAN_RUN);
 		NodeId replica = join(JobRelation.JOB_RELATION_CAN_RUN);
 		this.boards.get(member).stopListing();
