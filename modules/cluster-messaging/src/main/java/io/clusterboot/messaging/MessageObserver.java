@@ -23,7 +23,8 @@ public interface MessageObserver {
 	 * @param message the message
 	 * @param handler the handler, which must be called once and by the current thread
 	 * @return the result of the handler, or a stage that completes like the one that the
-	 * handler returned
+	 * handler returned. A listener with a generic return type has a {@link TypedPayload}
+	 * as its result
 	 * @throws Exception what the handler threw
 	 */
 	@Nullable Object handling(IncomingMessage message, MessageHandler handler) throws Exception;

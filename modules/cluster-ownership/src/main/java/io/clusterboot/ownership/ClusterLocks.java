@@ -58,7 +58,8 @@ import org.jspecify.annotations.Nullable;
  * {@link IllegalArgumentException}. The cluster's {@code LockRegistry} for Spring
  * Integration accepts both, and its {@code LockProvider} for ShedLock accepts longer
  * names. In the log and the endpoint, a longer name appears as its first 255 characters,
- * {@code #} and the SHA-256 hash of the name in UTF-16BE.
+ * {@code #} and the SHA-256 hash of the name in UTF-16BE. Do not use names that begin
+ * with {@code clusterboot.}, which Cluster Boot uses for its own locks.
  * <h2>The registry for Spring Integration</h2>
  * <p>
  * The cluster's {@code LockRegistry} keeps nothing for a released lock, and renews held

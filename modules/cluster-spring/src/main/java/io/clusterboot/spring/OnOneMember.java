@@ -43,6 +43,8 @@ import java.lang.annotation.Target;
  * application starts with a warning, and its jobs do not run.
  * <h2>Schedules</h2>
  * <ul>
+ * <li>A method with several {@code @Scheduled} annotations is one job, so their runs
+ * never overlap.</li>
  * <li>If several beans have the same scheduled method, each bean is a separate job with
  * its own runs.</li>
  * <li>An {@code initialDelay} counts from the start of the first member that runs the job
@@ -84,6 +86,8 @@ import java.lang.annotation.Target;
  * prevents further runs, but does not end a reactive run that is in progress.
  * <h2>Lifecycle beans</h2>
  * <ul>
+ * <li>The member that has started the bean calls {@code stop()} even if
+ * {@code isRunning()} returns {@code false}.</li>
  * <li>If the bean depends on plain {@code Lifecycle} beans, the member starts those
  * first. They keep running until the application context stops, even if the annotated
  * bean moves to another member.</li>
