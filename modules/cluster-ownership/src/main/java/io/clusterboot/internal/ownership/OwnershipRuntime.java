@@ -17,9 +17,6 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Parser;
-import com.google.protobuf.UnsafeByteOperations;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
@@ -135,14 +132,8 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 				cluster.timeoutFactor(), this.outbox::add, this::listener);
 		this.coordinator = new CoordinatorRuntime(cluster, messenger, capacity, this.alarm);
 		onTell(OwnershipRegistration.class, this::onRegistration);
-		route(MessageNames.of(OwnershipAnswer.class), byte[].class, (message) -> {
-			onAnswer(message.sender(), parse(OwnershipAnswer.parser(), (byte[]) message.payload()));
-			return null;
-		});
-		route(MessageNames.of(OwnershipReport.class), byte[].class, (message) -> {
-			this.coordinator.onReport(message.sender(), parse(OwnershipReport.parser(), (byte[]) message.payload()));
-			return null;
-		});
+		onTell(OwnershipAnswer.class, this::onAnswer);
+		onTell(OwnershipReport.class, this.coordinator::onReport);
 		onTell(OwnershipHandover.class, (from, handover) -> this.coordinator.onHandover(handover));
 		onAsk(OwnershipQuery.class, this.coordinator::onQuery);
 		onAsk(OwnershipMove.class, this.coordinator::onMove);
@@ -164,11 +155,6 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 
 	private <M> void onAsk(Class<M> type, Function<M, Object> handler) {
 		route(MessageNames.of(type), type, (message) -> handler.apply(type.cast(message.payload())));
-	}
-
-	/** Refuses a number of over ten bytes too, which the parser of arrays accepts. */
-	static <M> M parse(Parser<M> parser, byte[] bytes) throws InvalidProtocolBufferException {
-		return parser.parseFrom(UnsafeByteOperations.unsafeWrap(bytes));
 	}
 
 	private void route(String name, Type type, MessageHandler handler) {
