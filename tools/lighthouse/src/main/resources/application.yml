@@ -1,3 +1,5 @@
+clusterboot:
+  roles: lighthouse
 spring:
   main:
     banner-mode: "off"

@@ -1,11 +1,7 @@
 package io.clusterboot.lighthouse;
 
-import java.util.List;
-
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
-import io.clusterboot.spring.autoconfigure.ClusterProperties;
-import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;
 
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.SpringApplication;
@@ -24,11 +20,6 @@ public class LighthouseApplication {
 
 	public static void main(String[] args) {
 		SpringApplication.run(LighthouseApplication.class, args);
-	}
-
-	@Bean
-	ClusterSettingsCustomizer defaultRole(ClusterProperties properties) {
-		return (settings) -> settings.roles(properties.roles().isEmpty() ? List.of("lighthouse") : properties.roles());
 	}
 
 	/** A lighthouse runs no code that could publish an event or an eviction. */

@@ -79,6 +79,12 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 
 	private static final Pattern SEED_NODES_WITH_WRONG_PREFIX = Pattern.compile("cluster\\.seed[-.]?nodes(\\[.*)?");
 
+	/** With one of these, the seed nodes of the other prefix are not meant for us. */
+	private static final List<ConfigurationPropertyName> DECLARATIONS = Stream
+		.of("enabled", "seed-nodes", "seed.nodes", "contact-points", "contact.points")
+		.map(PREFIX::append)
+		.toList();
+
 	private static final Pattern WORD_START = Pattern.compile("-(.)");
 
 	private static final Pattern WITHOUT_UNIT = Pattern.compile("0*[1-9][0-9]*");
@@ -125,7 +131,9 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 				properties.forEach(names::add);
 			}
 		}
-		if (names.stream().noneMatch(PREFIX::isAncestorOf)
+		boolean declared = DECLARATIONS.stream()
+			.anyMatch((own) -> names.stream().anyMatch((name) -> own.equals(name) || own.isAncestorOf(name)));
+		if (!declared
 				&& names.stream().map(Object::toString).anyMatch(SEED_NODES_WITH_WRONG_PREFIX.asMatchPredicate())) {
 			throw new InvalidSettingException("cluster.seed-nodes",
 					"has no effect, so each replica would be a cluster of its own. Rename the prefix of all "

@@ -127,8 +127,22 @@ class ClusterPropertiesCheckTests {
 	void thePrefixClusterMayBelongToOtherSoftware() {
 		acceptsVariable("CLUSTER_NAME");
 		accepts("cluster.seed-nodes-file");
-		assertThatCode(() -> check(new MockEnvironment().withProperty("cluster.seed-nodes", "a:1")
-			.withProperty("clusterboot.enabled", "true"))).doesNotThrowAnyException();
+		for (String own : List.of("enabled=true", "seed-nodes[0]=a:1", "seedNodes=a:1", "contact-points.jdbc=true")) {
+			assertThatCode(() -> checkNextToOtherSeedNodes(own)).as(own).doesNotThrowAnyException();
+		}
+	}
+
+	@Test
+	void aPrefixThatIsRenamedExceptForTheSeedNodesIsRejected() {
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> checkNextToOtherSeedNodes("name=shop"))
+			.withMessageContaining("Rename the prefix");
+	}
+
+	private static void checkNextToOtherSeedNodes(String own) {
+		String[] property = own.split("=", 2);
+		check(new MockEnvironment().withProperty("cluster.seed-nodes", "a:1")
+			.withProperty("clusterboot." + property[0], property[1]));
 	}
 
 	private static void accepts(String name) {
