@@ -72,6 +72,17 @@ class OwnershipWireTests {
 	}
 
 	@Test
+	void checkpointsOfFormatVersion1AreRead() throws IOException {
+		Deque<String> recorded = recorded("ownership-messages.txt");
+		OwnershipReport report = decode(OwnershipReport.class, recorded.remove().split(" ", 2)[1]);
+		OwnershipAnswer answer = decode(OwnershipAnswer.class, recorded.remove().split(" ", 2)[1]);
+		assertThat(List.of(report.getClaims(0).getCheckpoint(), report.getReleased(0).getCheckpoint(),
+				answer.getGrants(0).getCheckpoint(), answer.getKeys(0).getCheckpoint()))
+			.map(Checkpoint::of)
+			.containsOnly(new Checkpoint(9, 2, "last run"));
+	}
+
+	@Test
 	void theListOfOwnersIsRequestedInPages() {
 		Cluster cluster = mock();
 		Messenger messenger = mock();
