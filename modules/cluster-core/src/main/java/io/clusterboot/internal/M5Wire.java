@@ -10,7 +10,8 @@ import io.clusterboot.Member;
  * protocol that this build does not speak, unless it receives these values.
  * <p>
  * Delete this class, and reserve the fields that it fills, when 0.1.0-M5 is no longer the
- * release that must run next to this build. No node of this build depends on them.
+ * release that must run next to this build. The announcement then takes its names from
+ * {@link Capability}.
  */
 public final class M5Wire {
 

@@ -191,10 +191,7 @@ public sealed interface Frame {
 
 	}
 
-	/**
-	 * Passes on the take-over command of an operator to a candidate that supports
-	 * {@link io.clusterboot.Capability#SUCCESSION}.
-	 */
+	/** Passes on the take-over command of an operator to the candidate. */
 	record TakeOver() implements Frame {
 
 		@Override
