@@ -48,6 +48,12 @@ class LeaseTableOnH2Tests extends JdbcContactPointsContract {
 		jdbc().batchUpdate("DROP USER IF EXISTS application", "CREATE USER application PASSWORD ''");
 	}
 
+	/** H2 lets other sessions write to a new table before it has its primary key. */
+	@Override
+	protected boolean createsTablesAtomically() {
+		return false;
+	}
+
 	/** The driver ignores the timeout of a validation. */
 	@Override
 	Duration silenceLimit() {

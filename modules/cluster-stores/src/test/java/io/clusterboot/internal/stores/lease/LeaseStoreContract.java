@@ -299,9 +299,9 @@ public abstract class LeaseStoreContract {
 	protected void oneOfSeveralConcurrentNodesWins() throws Exception {
 		List<DeputyLeaseStore> stores = IntStream.range(0, 4).mapToObj((i) -> newStore()).toList();
 		for (int round = 0; round < 3; round++) {
-			reset();
+			resetForRace();
 			assertThat(winners(stores, (store, id) -> store.acquire(NAME, id, LONG).isPresent())).hasSize(1);
-			reset();
+			resetForRace();
 			assertOneTakes(stores, null);
 			for (int i = 0; i < 3; i++) {
 				assertOneTakes(stores, read().revision());
@@ -310,6 +310,18 @@ public abstract class LeaseStoreContract {
 			letTimePass(LONG);
 			assertThat(winners(stores, (store, id) -> store.acquire(NAME, id, LONG).isPresent())).hasSize(1);
 		}
+	}
+
+	private void resetForRace() {
+		reset();
+		if (!createsTablesAtomically()) {
+			assertThat(newStore().take("another-cluster", null, entry(A, 1))).isPresent();
+		}
+	}
+
+	/** Returns whether the nodes of a race may also create the tables. */
+	protected boolean createsTablesAtomically() {
+		return true;
 	}
 
 	private void assertOneTakes(List<DeputyLeaseStore> stores, String revision) throws Exception {
