@@ -352,6 +352,7 @@
 			<!-- The tests that a plain build leaves out, except for the long ones. -->
 			<id>slow</id>
 			<modules>
+				<module>testing/cluster-system-tests/discovery-applications</module>
 				<module>testing/cluster-system-tests/gateway-tests</module>
 				<module>testing/cluster-system-tests/kotlin-application</module>
 				<module>testing/cluster-benchmarks/application-start</module>
@@ -422,6 +423,7 @@
 			<!-- The formatter and Error Prone check all sources, and NullAway the main ones. Error Prone's warnings count in new sources only. Error Prone and NullAway read the compiler's internals, which .mvn/jvm.config opens to them. -->
 			<id>lint</id>
 			<modules>
+				<module>testing/cluster-system-tests/discovery-applications</module>
 				<module>testing/cluster-system-tests/gateway-tests</module>
 			</modules>
 			<properties>

@@ -1,0 +1,2 @@
+spring.application.name: gateway
+spring.cloud.gateway.server.webflux.discovery.locator.enabled: true

@@ -1,0 +1,2 @@
+spring.application.name: stock
+management.endpoints.web.exposure.include: health, serviceregistry
