@@ -36,6 +36,7 @@ import io.clusterboot.internal.spring.membership.address.OneMachineCheck;
 import io.clusterboot.internal.spring.membership.address.SeedNameWatch;
 import io.clusterboot.internal.spring.ownership.SingletonBeanPostProcessor;
 import io.clusterboot.internal.spring.ownership.Singletons;
+import io.clusterboot.internal.spring.ports.ReadinessPublisher;
 import io.clusterboot.internal.spring.usage.ClusterUse;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.messaging.Messenger;
@@ -56,9 +57,11 @@ import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that makes the application a member
@@ -201,6 +204,16 @@ public final class ClusterAutoConfiguration {
 		gate.add(() -> ClusterRuntime.of(node.getObject().cluster())
 			.flatMap((runtime) -> runtime.splits().notReadyBecause()));
 		return gate;
+	}
+
+	@Bean
+	@Lazy(false)
+	@ConditionalOnMissingBean(name = "clusterReadinessPublisher")
+	ReadinessPublisher clusterReadinessPublisher(ClusterHolder node, ObjectProvider<ReadinessGate> gate,
+			ApplicationContext context) {
+		Optional<ReadinessGate> own = Optional.ofNullable(gate.getIfAvailable());
+		return new ReadinessPublisher(node.cluster(), node.services().newTimer(), context,
+				() -> own.flatMap(ReadinessGate::objection).isPresent());
 	}
 
 	@Bean

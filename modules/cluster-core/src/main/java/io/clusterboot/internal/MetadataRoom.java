@@ -1,6 +1,7 @@
 package io.clusterboot.internal;
 
 import java.util.Map;
+import java.util.Set;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.Member;
@@ -9,8 +10,8 @@ import io.clusterboot.Member;
  * Divides the {@link Limits#METADATA_BYTES} of a member, so that the entries of the
  * application never displace those of Cluster Boot. The application has
  * {@link #APPLICATION_BYTES}. Each entry that Cluster Boot may add while the node runs
- * has its own room. The names of the application and of its entities are known at the
- * start, and take what is left.
+ * has its own room. The names of the application and of its entities, and the addresses
+ * of its servers, are known at the start, and take what is left.
  */
 public final class MetadataRoom {
 
@@ -29,7 +30,11 @@ public final class MetadataRoom {
 			Map.entry("clusterboot.buckets", 17), Map.entry("clusterboot.topics", 16),
 			Map.entry("clusterboot.topics.end", 1), Map.entry("clusterboot.ownership", 8),
 			Map.entry(Member.STANDBY_KEY, 5), Map.entry("http-port", 5), Map.entry("http-secure", 5),
-			Map.entry("grpc-port", 5));
+			Map.entry("grpc-port", 5), Map.entry(ServerKind.READY_KEY, 5));
+
+	/** The keys without the prefix that take what is left, as the names do. */
+	private static final Set<String> MANAGEMENT = Set.of(ServerKind.MANAGEMENT.portKey(),
+			ServerKind.MANAGEMENT_SCHEME_KEY, ServerKind.MANAGEMENT_PATH_KEY);
 
 	private static final int SHARED_BYTES = Limits.METADATA_BYTES
 			- OWN.entrySet().stream().mapToInt((own) -> own.getKey().length() + own.getValue()).sum();
@@ -50,7 +55,7 @@ public final class MetadataRoom {
 			if (OWN.containsKey(key) && bytes <= key.length() + OWN.get(key)) {
 				continue;
 			}
-			if (key.startsWith(RESERVED_PREFIX)) {
+			if (key.startsWith(RESERVED_PREFIX) || MANAGEMENT.contains(key)) {
 				names += bytes;
 			}
 			else {
@@ -64,7 +69,7 @@ public final class MetadataRoom {
 		if (application + names > SHARED_BYTES) {
 			throw new InvalidSettingException(property,
 					"its keys and values have " + application + " bytes, and the entries below '" + RESERVED_PREFIX
-							+ "' with the names of the application and its entities have " + names
+							+ "' with the names of the application, its entities and its servers have " + names
 							+ ", but the limit for both is " + SHARED_BYTES + ". Shorten the entries or the names");
 		}
 	}

@@ -25,11 +25,12 @@ class MetadataRoomTests {
 			Map.entry("clusterboot.buckets", "-0123456789abcdef"), Map.entry("clusterboot.topics", "0123456789abcdef"),
 			Map.entry("clusterboot.topics.end", "0"), Map.entry("clusterboot.ownership", "released"),
 			Map.entry("clusterboot.standby", "false"), Map.entry("http-port", "65535"),
-			Map.entry("http-secure", "false"), Map.entry("grpc-port", "65535"));
+			Map.entry("http-secure", "false"), Map.entry("grpc-port", "65535"),
+			Map.entry("clusterboot.ready", "false"));
 
 	@Test
 	void theFullestMetadataLeavesRoomForEachOwnEntryOnTheWire() {
-		Map<String, String> metadata = fullWithEntities(446);
+		Map<String, String> metadata = fullWithEntities(424);
 		metadata.putAll(OWN);
 		assertThatNoException().isThrownBy(() -> MetadataRoom.check("metadata", metadata));
 		assertThat(Limits.metadataBytes(metadata)).isEqualTo(Limits.METADATA_BYTES);
@@ -46,7 +47,20 @@ class MetadataRoomTests {
 	void namesTakeWhatTheApplicationLeaves() {
 		assertThatNoException()
 			.isThrownBy(() -> MetadataRoom.check("metadata", Map.of("clusterboot.entities", "x".repeat(3000))));
-		assertRefused(fullWithEntities(447), "have 467, but the limit for both is 3538");
+		assertRefused(fullWithEntities(425), "have 445, but the limit for both is 3516");
+	}
+
+	@Test
+	void theAddressesOfServersTakeNoRoomOfTheApplication() {
+		Map<String, String> metadata = new HashMap<>(FULL);
+		metadata.putAll(OWN);
+		for (ServerKind kind : ServerKind.values()) {
+			metadata.put(kind.portKey(), "65535");
+			metadata.put(kind.hostKey(), "fd00:1111:2222:3333:4444:5555:6666:7777");
+		}
+		metadata.putAll(Map.of("management.scheme", "https", "management.context-path", "/internal/manage",
+				"clusterboot.application", "customers-service"));
+		assertThatNoException().isThrownBy(() -> MetadataRoom.check("metadata", metadata));
 	}
 
 	@Test

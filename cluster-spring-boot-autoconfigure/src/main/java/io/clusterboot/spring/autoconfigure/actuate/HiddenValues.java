@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.internal.MetadataRoom;
 import io.clusterboot.internal.health.HarmlessTexts;
-import io.clusterboot.internal.spring.ports.PortPublisher;
+import io.clusterboot.internal.ServerKind;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterDescriptor.MemberDescriptor;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterDescriptor.ProblemDescriptor;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,8 @@ final class HiddenValues {
 	/** Replaces a text. The dashboard and {@code clusterctl} recognize it. */
 	static final String HIDDEN = SanitizableData.SANITIZED_VALUE + " (see management.endpoint.cluster.show-values)";
 
-	private static final Set<String> PORTS = Set.of(PortPublisher.HTTP_PORT, PortPublisher.HTTP_SECURE, "grpc-port");
+	private static final Set<String> PORTS = Set.of(ServerKind.HTTP.portKey(), ServerKind.SECURE_KEY,
+			ServerKind.GRPC.portKey(), ServerKind.MANAGEMENT.portKey(), ServerKind.MANAGEMENT_SCHEME_KEY);
 
 	private HiddenValues() {
 	}

@@ -1,9 +1,8 @@
 package io.clusterboot.spring.autoconfigure.ports;
 
-import java.util.Map;
-
 import io.clusterboot.Cluster;
-import io.clusterboot.grpc.ClusterNameResolverProvider;
+import io.clusterboot.internal.ServerKind;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.ports.GrpcServerPortPublisher;
 import io.clusterboot.internal.spring.ports.WebServerPortPublisher;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
@@ -15,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.grpc.server.GrpcServletRegistration;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -33,8 +33,8 @@ public final class ClusterGrpcServerAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = "clusterGrpcServerPortPublisher")
-	GrpcServerPortPublisher clusterGrpcServerPortPublisher(Cluster cluster, ConfigurableApplicationContext context) {
-		return new GrpcServerPortPublisher(cluster, context);
+	GrpcServerPortPublisher clusterGrpcServerPortPublisher(ConfigurableApplicationContext context) {
+		return new GrpcServerPortPublisher(ClusterHolder.clusterIn(context), context);
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -44,8 +44,8 @@ public final class ClusterGrpcServerAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean(name = "clusterGrpcServletPortPublisher")
-		WebServerPortPublisher clusterGrpcServletPortPublisher(Cluster cluster) {
-			return new WebServerPortPublisher(cluster, ClusterNameResolverProvider.PORT, Map.of());
+		WebServerPortPublisher clusterGrpcServletPortPublisher(ApplicationContext context) {
+			return new WebServerPortPublisher(ClusterHolder.clusterIn(context), ServerKind.GRPC, context);
 		}
 
 	}

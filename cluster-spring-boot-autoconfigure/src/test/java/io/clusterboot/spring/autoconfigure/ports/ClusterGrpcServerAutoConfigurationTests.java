@@ -62,6 +62,13 @@ class ClusterGrpcServerAutoConfigurationTests {
 	}
 
 	@Test
+	void publishesTheAddressOfAServerThatDoesNotListenOnTheHostOfTheNode() {
+		this.contextRunner.withPropertyValues("spring.grpc.server.address=127.0.0.2", "clusterboot.host=127.0.0.1")
+			.run((context) -> awaitMetadata(context, Map.of("clusterboot.grpc-host", "127.0.0.2", "grpc-port",
+					String.valueOf(context.getBean(GrpcServerLifecycle.class).getPort()))));
+	}
+
+	@Test
 	void publishesThePortOfTheWebServerIfTheGrpcServerIsPartOfIt() {
 		new WebApplicationContextRunner(AnnotationConfigServletWebServerApplicationContext::new)
 			.withConfiguration(CONFIGURATIONS)

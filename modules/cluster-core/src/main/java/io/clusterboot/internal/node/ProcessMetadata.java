@@ -1,20 +1,26 @@
 package io.clusterboot.internal.node;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.Member;
 import io.clusterboot.internal.MetadataRoom;
+import io.clusterboot.internal.ServerKind;
 import io.clusterboot.settings.ClusterSettings;
 
 /**
  * The metadata of the application belongs to its process: it can be put before the join,
- * and each incarnation joins with it. So do its standby and its types of entities, which
- * thereby keep their room. Any other entry under a reserved key is a statement of one
- * incarnation, such as that its row is in the database.
+ * and each incarnation joins with it. So do its standby, its servers, its readiness and
+ * its types of entities, which thereby keep their room. Any other entry under a reserved
+ * key is a statement of one incarnation, such as that its row is in the database.
  */
 public final class ProcessMetadata {
+
+	private static final Set<String> RESERVED = Set.of(Member.STANDBY_KEY, MetadataRoom.ENTITIES_KEY,
+			ServerKind.READY_KEY, ServerKind.HTTP.hostKey(), ServerKind.GRPC.hostKey(),
+			ServerKind.MANAGEMENT.hostKey());
 
 	private ProcessMetadata() {
 	}
@@ -25,8 +31,7 @@ public final class ProcessMetadata {
 	}
 
 	private static boolean isOfProcess(String key) {
-		return !key.startsWith(MetadataRoom.RESERVED_PREFIX) || key.equals(Member.STANDBY_KEY)
-				|| key.equals(MetadataRoom.ENTITIES_KEY);
+		return !key.startsWith(MetadataRoom.RESERVED_PREFIX) || RESERVED.contains(key);
 	}
 
 	/**

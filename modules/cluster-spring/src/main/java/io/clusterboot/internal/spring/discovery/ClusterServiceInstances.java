@@ -12,7 +12,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.serving.ServingMembers;
-import io.clusterboot.internal.spring.ports.PortPublisher;
+import io.clusterboot.internal.ServerKind;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
@@ -72,7 +72,7 @@ public record ClusterServiceInstances(Cluster cluster) {
 		Map<String, String> metadata = new TreeMap<>(member.metadata());
 		metadata.put(ADDRESS, member.address().toString());
 		return new DefaultServiceInstance(member.address().toString(), service, host(member), port(member),
-				Boolean.parseBoolean(member.metadata().get(PortPublisher.HTTP_SECURE)), metadata);
+				Boolean.parseBoolean(member.metadata().get(ServerKind.SECURE_KEY)), metadata);
 	}
 
 	/**
@@ -86,7 +86,7 @@ public record ClusterServiceInstances(Cluster cluster) {
 
 	private static int port(Member member) {
 		try {
-			int port = Integer.parseInt(member.metadata().getOrDefault(PortPublisher.HTTP_PORT, ""));
+			int port = Integer.parseInt(member.metadata().getOrDefault(ServerKind.HTTP.portKey(), ""));
 			return (port <= MAX_PORT) ? port : 0;
 		}
 		catch (NumberFormatException ex) {

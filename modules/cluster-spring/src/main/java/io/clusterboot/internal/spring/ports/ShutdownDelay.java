@@ -12,7 +12,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
-import io.clusterboot.grpc.ClusterNameResolverProvider;
+import io.clusterboot.internal.ServerKind;
 import io.clusterboot.internal.logging.Loggers;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -34,7 +34,7 @@ public final class ShutdownDelay implements ApplicationListener<ContextClosedEve
 
 	private static final Duration MAX_DELAY = Duration.ofMinutes(10);
 
-	private static final Set<String> PORT_KEYS = Set.of(PortPublisher.HTTP_PORT, ClusterNameResolverProvider.PORT);
+	private static final Set<String> PORT_KEYS = Set.of(ServerKind.HTTP.portKey(), ServerKind.GRPC.portKey());
 
 	private static final Set<MemberStatus> SERVING_STATUSES = Set.of(MemberStatus.UP, MemberStatus.WEAKLY_UP);
 

@@ -3,40 +3,39 @@ package io.clusterboot.internal.spring.ports;
 import java.util.Map;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.ClusterEvent;
-import io.clusterboot.MemberEvent;
-import io.clusterboot.internal.spring.membership.MembershipObserver;
-import org.jspecify.annotations.Nullable;
+import io.clusterboot.internal.ServerKind;
 
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.ContextPausedEvent;
 import org.springframework.context.event.ContextStoppedEvent;
 import org.springframework.context.event.EventListener;
-import org.springframework.util.StringUtils;
 
 /**
- * Publishes the port of the web server to the other members.
+ * Publishes the web server of one context to the other members. The events of its
+ * children arrive here as well, and concern other servers.
  */
-public final class WebServerPortPublisher implements MembershipObserver {
+public final class WebServerPortPublisher implements ServerPublisher {
 
 	private final PortPublisher port;
 
-	private final Map<String, String> metadata;
+	private final ServerKind kind;
 
-	private volatile @Nullable ApplicationContext context;
+	private final ApplicationContext context;
 
-	public WebServerPortPublisher(Cluster cluster, String key, Map<String, String> metadata) {
-		this.port = new PortPublisher(cluster, key);
-		this.metadata = metadata;
+	/** Creates a publisher. The kind is GRPC for a gRPC server inside the web server. */
+	public WebServerPortPublisher(Cluster cluster, ServerKind kind, ApplicationContext context) {
+		this.port = new PortPublisher(cluster, kind);
+		this.kind = kind;
+		this.context = context;
 	}
 
 	@EventListener
 	void onWebServerInitialized(WebServerInitializedEvent event) {
-		// The server of the management endpoints has a namespace.
-		if (!StringUtils.hasText(event.getApplicationContext().getServerNamespace())) {
-			this.context = event.getApplicationContext();
-			this.port.publish(event.getWebServer().getPort(), this.metadata);
+		if (event.getApplicationContext() == this.context) {
+			StartedWebServer server = StartedWebServer.of(event);
+			this.port.publish(server.port(), server.address(), (server.secure() && this.kind == ServerKind.HTTP)
+					? Map.of(ServerKind.SECURE_KEY, "true") : Map.of());
 		}
 	}
 
@@ -49,10 +48,8 @@ public final class WebServerPortPublisher implements MembershipObserver {
 	}
 
 	@Override
-	public void onClusterEvent(ClusterEvent event) {
-		if (event instanceof MemberEvent change) {
-			this.port.onMemberEvent(change);
-		}
+	public Map<String, String> entries() {
+		return this.port.entries();
 	}
 
 }

@@ -1,6 +1,7 @@
 /**
- * Publishes the ports of web and gRPC servers to the other members, and withdraws them at
- * shutdown.
+ * Tells the other members where the servers of this node listen and whether they may get
+ * calls, and withdraws their ports at shutdown. {@code ServerKind} has the entries of the
+ * metadata.
  */
 @NullMarked
 package io.clusterboot.internal.spring.ports;

@@ -1,18 +1,21 @@
 package io.clusterboot.internal.spring.ports;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
-import io.clusterboot.MemberEvent;
 import io.clusterboot.MemberStatus;
-import io.clusterboot.NotMemberException;
-import io.clusterboot.MemberUpEvent;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.NotMemberException;
+import io.clusterboot.internal.ServerKind;
 import io.clusterboot.spring.FakeCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -27,71 +30,65 @@ class PortPublisherTests {
 
 	private final FakeCluster cluster = new FakeCluster();
 
-	private final PortPublisher publisher = new PortPublisher(this.cluster, "http-port");
+	private final PortPublisher publisher = new PortPublisher(this.cluster, ServerKind.HTTP);
 
 	@Test
-	void publishesThePortImmediatelyIfTheNodeIsAMember() {
-		show(Map.of());
-		this.publisher.publish(8080, Map.of("http-secure", "true"));
+	void publishesThePortBeforeTheNodeIsAMember() {
+		this.publisher.publish(8080, null, Map.of("http-secure", "true"));
 		assertThat(this.cluster.commands()).containsExactly("put {http-port=8080, http-secure=true}");
-	}
-
-	@Test
-	void publishesThePortOnceTheNodeIsAMember() {
-		this.publisher.publish(8080, Map.of());
-		assertThat(this.cluster.commands()).isEmpty();
-		this.publisher.onMemberEvent(up(show(Map.of())));
-		assertThat(this.cluster.commands()).containsExactly("put {http-port=8080}");
 	}
 
 	@Test
 	void doesNotPublishAnUnchangedPort() {
 		show(Map.of());
-		this.publisher.publish(8080, Map.of());
-		this.publisher.onMemberEvent(up(show(Map.of("http-port", "8080"))));
+		this.publisher.publish(8080, null, Map.of());
+		show(Map.of("http-port", "8080"));
+		this.publisher.publish(8080, null, Map.of());
 		assertThat(this.cluster.commands()).hasSize(1);
 	}
 
-	@Test
-	void publishesThePortForEachIncarnation() {
-		show(Map.of());
-		this.publisher.publish(8080, Map.of());
-		show(Map.of("http-port", "8080"));
-		Member next = Member.builder(new NodeId(FakeCluster.SELF, 99_999))
-			.roles(FakeCluster.member(7946, MemberStatus.UP).roles())
-			.upNumber(5)
-			.build();
-		this.publisher.onMemberEvent(up(show(next)));
-		assertThat(this.cluster.commands()).containsExactly("put {http-port=8080}", "put {http-port=8080}");
-	}
-
-	@Test
-	void ignoresOtherMembers() {
-		Member other = FakeCluster.member(7947, MemberStatus.UP);
-		this.publisher.publish(8080, Map.of());
-		ClusterState state = FakeCluster.state(2, FakeCluster.member(7946, MemberStatus.UP), other);
-		this.cluster.show(state);
-		this.publisher.onMemberEvent(new MemberUpEvent(other, null, state));
-		assertThat(this.cluster.commands()).isEmpty();
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			# node    | server    | published
+			127.0.0.1 | 0.0.0.0   |
+			127.0.0.1 | 127.0.0.1 |
+			localhost | 127.0.0.1 |
+			127.0.0.1 | 127.0.0.2 | 127.0.0.2
+			127.0.0.1 | ::1       | ::1
+			# This machine does not have the host of the node, so the network translates it.
+			192.0.2.1 | 127.0.0.2 |
+			""")
+	void publishesTheHostOnlyIfThatOfTheNodeMissesTheServer(String node, String server, String published)
+			throws UnknownHostException {
+		this.cluster.show(FakeCluster.state(2, Member.builder(new NodeId(new NodeAddress(node, 7946), 1)).build()));
+		this.publisher.publish(8080, InetAddress.getByName(server), Map.of());
+		assertThat(this.publisher.entries().get("clusterboot.http-host")).isEqualTo(published);
 	}
 
 	@Test
 	void keepsThePortOfTheApplication() {
 		show(Map.of("http-port", "80"));
-		this.publisher.publish(8080, Map.of());
+		this.publisher.publish(8080, null, Map.of("http-secure", "true"));
 		this.publisher.withdraw();
 		assertThat(this.cluster.commands()).isEmpty();
+	}
+
+	@Test
+	void keepsAnotherEntryOfTheApplication() {
+		show(Map.of("http-secure", "false"));
+		this.publisher.publish(8080, null, Map.of("http-secure", "true"));
+		assertThat(this.cluster.commands()).containsExactly("put {http-port=8080}");
 	}
 
 	@Test
 	void publishesTheNewPortAfterARestart() {
 		show(Map.of());
 		this.publisher.withdraw();
-		this.publisher.publish(8080, Map.of());
+		this.publisher.publish(8080, null, Map.of());
 		show(Map.of("http-port", "8080"));
 		this.publisher.withdraw();
 		show(Map.of("http-port", ""));
-		this.publisher.publish(8081, Map.of());
+		this.publisher.publish(8081, null, Map.of());
 		assertThat(this.cluster.commands()).containsExactly("put {http-port=8080}", "put {http-port=}",
 				"put {http-port=8081}");
 	}
@@ -99,7 +96,7 @@ class PortPublisherTests {
 	@Test
 	void ignoresAServerWithoutAPort() {
 		show(Map.of());
-		this.publisher.publish(-1, Map.of());
+		this.publisher.publish(-1, null, Map.of());
 		assertThat(this.cluster.commands()).isEmpty();
 	}
 
@@ -107,30 +104,21 @@ class PortPublisherTests {
 	void logsAFailure(CapturedOutput output) {
 		this.cluster.putMetadataCompletesWith(CompletableFuture.failedFuture(new IllegalStateException("too large")));
 		show(Map.of());
-		this.publisher.publish(8080, Map.of());
-		assertThat(output).contains("Could not publish the metadata http-port=8080").contains("too large");
+		this.publisher.publish(8080, null, Map.of());
+		assertThat(output).contains("Could not publish the metadata {http-port=8080}").contains("too large");
 	}
 
 	@Test
-	void doesNotWarnBetweenTwoIncarnations(CapturedOutput output) {
-		this.cluster.putMetadataCompletesWith(CompletableFuture.failedFuture(new NotMemberException("merging")));
+	void doesNotWarnIfTheNodeHasStopped(CapturedOutput output) {
+		this.cluster.putMetadataCompletesWith(CompletableFuture.failedFuture(new NotMemberException("stopped")));
 		show(Map.of());
-		this.publisher.publish(8080, Map.of());
+		this.publisher.publish(8080, null, Map.of());
 		assertThat(this.cluster.commands()).containsExactly("put {http-port=8080}");
 		assertThat(output).doesNotContain("Could not publish");
 	}
 
-	private Member show(Map<String, String> metadata) {
-		return show(FakeCluster.member(7946, MemberStatus.UP, metadata));
-	}
-
-	private Member show(Member self) {
-		this.cluster.show(FakeCluster.state(2, self));
-		return self;
-	}
-
-	private MemberEvent up(Member self) {
-		return new MemberUpEvent(self, null, this.cluster.state());
+	private void show(Map<String, String> metadata) {
+		this.cluster.show(FakeCluster.state(2, FakeCluster.member(7946, MemberStatus.UP, metadata)));
 	}
 
 }
