@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.LoadChangedEvent;
@@ -23,6 +25,7 @@ import io.grpc.NameResolver;
 import io.grpc.Status;
 import io.grpc.StatusOr;
 import io.grpc.SynchronizationContext;
+import io.grpc.SynchronizationContext.ScheduledHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +43,8 @@ final class ClusterNameResolver extends NameResolver {
 
 	private final SynchronizationContext context;
 
+	private final ScheduledExecutorService timer;
+
 	private final ConfigOrError serviceConfig;
 
 	private final HostNames hosts;
@@ -50,10 +55,13 @@ final class ClusterNameResolver extends NameResolver {
 
 	private @Nullable Answer last;
 
+	private @Nullable ScheduledHandle poll;
+
 	ClusterNameResolver(Cluster cluster, String role, Args args) {
 		this.cluster = cluster;
 		this.role = role;
 		this.context = args.getSynchronizationContext();
+		this.timer = args.getScheduledExecutorService();
 		this.serviceConfig = args.getServiceConfigParser().parseServiceConfig(SERVICE_CONFIG);
 		// every channel sets it, even if the application configures none
 		this.hosts = new HostNames((cluster instanceof MemberLookup lookup) ? lookup : MemberLookup.BY_NAME,
@@ -76,7 +84,7 @@ final class ClusterNameResolver extends NameResolver {
 				this.context.execute(() -> this.hosts.forget(removed.member().id()));
 			}
 			else if (event instanceof MemberJoiningEvent joining
-					&& (this.role.isEmpty() || joining.member().hasRole(this.role))) {
+					&& RoleEndpoints.of(event.state(), this.role).candidates().contains(joining.member())) {
 				// The result is then known when the member serves.
 				this.context.execute(() -> this.hosts.prefetch(joining.member().id()));
 			}
@@ -109,12 +117,20 @@ final class ClusterNameResolver extends NameResolver {
 		if (this.listener == null) {
 			return;
 		}
+		boolean awaitsJoin = this.last == null && NodeServices.isAwaitingJoin(this.cluster);
 		RoleEndpoints servers = RoleEndpoints.of(this.cluster.state(), this.role);
+		if (awaitsJoin && servers.servers().isEmpty()) {
+			if (this.poll == null || !this.poll.isPending()) {
+				this.poll = this.context.schedule(this::resolve, NodeServices.JOIN_POLL.toMillis(),
+						TimeUnit.MILLISECONDS, this.timer);
+			}
+			return;
+		}
 		List<EquivalentAddressGroup> groups = new ArrayList<>();
 		List<String> unresolved = new ArrayList<>();
 		boolean pending = false;
 		for (RoleEndpoints.Server server : servers.servers()) {
-			List<InetAddress> found = this.hosts.addresses(server.member());
+			List<InetAddress> found = this.hosts.addresses(server.host());
 			if (found == null) {
 				pending = true;
 			}

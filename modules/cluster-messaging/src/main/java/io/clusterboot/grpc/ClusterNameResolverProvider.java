@@ -14,18 +14,20 @@ import io.grpc.NameResolverRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets gRPC clients call the members of a cluster by role. A channel to
+ * Lets gRPC clients call the members of a cluster by role or application. A channel to
  * {@code cluster:///pricing} calls the reachable UP members with the role
- * {@code pricing}. A channel to {@code cluster:///} calls all reachable UP members,
- * including this node. If there are none, it calls those that are WEAKLY_UP. A member
- * that leaves or becomes unreachable receives no new calls, but calls in progress
- * continue. {@link ClusterRoundRobinProvider} distributes the calls.
+ * {@code pricing}, or those of the application of that name, in any letter case. A
+ * channel to {@code cluster:///} calls all reachable UP members, including this node. If
+ * there are none, it calls those that are WEAKLY_UP. A member that is not ready, leaves
+ * or becomes unreachable receives no new calls, but calls in progress continue.
+ * {@link ClusterRoundRobinProvider} distributes the calls.
  * <p>
  * A member receives calls if its metadata contains the port of its gRPC server under the
  * key {@link #PORT}. Set the port with {@code clusterboot.metadata.grpc-port} or
  * {@link Cluster#putMetadata}. If no member has a port, or if this node is not a member
  * of a cluster, calls fail as UNAVAILABLE. Calls with {@code stub.withWaitForReady()}
- * wait instead.
+ * wait instead. In the first ten seconds after this node has begun to join, all calls
+ * wait for the join.
  * <p>
  * After {@link #register()}, the provider serves all channels that the process builds. If
  * several nodes run in one process, the provider that registered first is used. To use
@@ -38,9 +40,8 @@ import org.jspecify.annotations.Nullable;
  * {@link ManagedChannelBuilder#disableServiceConfigLookUp()} and add
  * {@link ClusterRoundRobinProvider#POLICY} to your config.
  * <p>
- * The address of a member is the authority of its connections. With TLS, the certificate
- * of a member must therefore contain the host that it advertises. Safe for use by many
- * threads.
+ * The address of a member's server is the authority of its connections. With TLS, the
+ * certificate must therefore contain that host. Safe for use by many threads.
  * <p>
  * A channel that Spring Boot creates uses the cluster of its own application. It keeps
  * its service config, except with Spring gRPC 1.0. To build a channel yourself in a

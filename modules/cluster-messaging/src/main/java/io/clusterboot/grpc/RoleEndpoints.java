@@ -1,75 +1,66 @@
 package io.clusterboot.grpc;
 
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Objects;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.serving.ServingMembers;
+import io.clusterboot.internal.ServerKind;
+import io.clusterboot.internal.serving.ServiceDirectory;
 
 /**
- * The gRPC servers of the reachable {@link ServingMembers} with a role, as far as their
- * metadata contains a port.
+ * The gRPC servers that the {@link ServiceDirectory} has for a name.
  *
- * @param role the role, empty for all
- * @param candidates how many reachable members with the role are UP or WEAKLY_UP
+ * @param name a role or an application, empty for all members
+ * @param directory the members
  * @param servers the servers to call
- * @param outside why this node is not in a cluster, as text; empty if it is
  */
-record RoleEndpoints(String role, int candidates, List<Server> servers, String outside) {
+record RoleEndpoints(String name, ServiceDirectory directory, List<Server> servers) {
 
-	private static final int MAX_PORT = 65535;
+	private static final String PORT = ClusterNameResolverProvider.PORT;
 
-	static RoleEndpoints of(ClusterState state, String role) {
-		if (state.members().isEmpty()) {
-			String reasons = state.blockedBy().isEmpty() ? "" : " (" + String.join("; ", state.blockedBy()) + ")";
-			return new RoleEndpoints(role, 0, List.of(), "this node is not a member of a cluster" + reasons);
-		}
-		Predicate<Member> wanted = (member) -> member.reachable() && !member.isStandby()
-				&& (role.isEmpty() || member.hasRole(role));
-		List<Server> servers = ServingMembers.of(state, wanted.and((member) -> port(member) > 0))
-			.stream()
-			.map((member) -> new Server(member.id(), member.address().withPort(port(member))))
+	static RoleEndpoints of(ClusterState state, String name) {
+		ServiceDirectory directory = new ServiceDirectory(state, ServerKind.GRPC);
+		List<Server> servers = (name.isEmpty() ? directory.all() : directory.find(name)).stream()
+			.map((member) -> new Server(member.id(), Objects.requireNonNull(directory.serverOf(member))))
 			.toList();
-		return new RoleEndpoints(role, ServingMembers.includingWeaklyUp(state, wanted).size(), servers, "");
+		return new RoleEndpoints(name, directory, servers);
+	}
+
+	/** Returns the members that the name stands for, callable or not. */
+	List<Member> candidates() {
+		return this.name.isEmpty() ? this.directory.state().members() : this.directory.named(this.name);
 	}
 
 	/** Returns why no server can be called, as text. */
 	String problem(List<String> unresolved) {
-		String target = ClusterNameResolverProvider.SCHEME + ":///" + this.role + ": ";
-		String wanted = this.role.isEmpty() ? "member" : "member with the role '" + this.role + "'";
-		if (!this.outside.isEmpty()) {
-			return target + this.outside;
-		}
-		if (this.candidates == 0) {
-			return target + "there is no reachable UP or WEAKLY_UP " + wanted;
+		String target = ClusterNameResolverProvider.SCHEME + ":///" + this.name + ": ";
+		List<Member> candidates = candidates();
+		if (!candidates.isEmpty() && candidates.stream().noneMatch((member) -> member.metadata().containsKey(PORT))) {
+			String wanted = this.name.isEmpty() ? "member" : "member with the role '" + this.name + "'";
+			return target + "no reachable UP or WEAKLY_UP " + wanted + " (found: " + candidates.size()
+					+ ") has the port of its gRPC server in its metadata. Set it as '" + PORT
+					+ "' with the property clusterboot.metadata." + PORT + " or Cluster.putMetadata";
 		}
 		if (this.servers.isEmpty()) {
-			return target + "no reachable UP or WEAKLY_UP " + wanted + " (found: " + this.candidates
-					+ ") has the port of its gRPC server in its metadata. Set it as '"
-					+ ClusterNameResolverProvider.PORT + "' with the property clusterboot.metadata."
-					+ ClusterNameResolverProvider.PORT + " or Cluster.putMetadata";
+			return target + this.directory.whyNone(this.name, candidates) + ". The services with a gRPC server are "
+					+ this.directory.names();
 		}
 		return target + ((unresolved.size() == this.servers.size()) ? "no host name is known to DNS: " + unresolved
 				: "the host name of a new member is being looked up");
 	}
 
-	private static int port(Member member) {
-		String text = member.metadata().getOrDefault(ClusterNameResolverProvider.PORT, "");
-		try {
-			int port = Integer.parseInt(text);
-			return (port <= MAX_PORT) ? port : 0;
-		}
-		catch (NumberFormatException ex) {
-			// the metadata of another node may contain anything
-			return 0;
-		}
-	}
-
 	/** The gRPC server of a member. */
 	record Server(NodeId member, NodeAddress address) {
+
+		/** Returns what has the host to look up: the member, or else an IP address. */
+		NodeId host() {
+			return this.address.host().equals(this.member.address().host()) ? this.member
+					: new NodeId(this.address, this.member.incarnation());
+		}
+
 	}
 
 }

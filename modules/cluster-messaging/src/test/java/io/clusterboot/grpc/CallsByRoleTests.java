@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 import io.clusterboot.Cluster;
@@ -167,6 +168,37 @@ class CallsByRoleTests {
 				"no reachable UP or WEAKLY_UP member with the role 'pricing' (found: 1) has the port of its gRPC server in its"
 						+ " metadata. Set it as 'grpc-port' with the property"
 						+ " clusterboot.metadata.grpc-port or Cluster.putMetadata");
+	}
+
+	@Test
+	void aMemberGetsCallsOnlyWhileItIsReady() {
+		this.caller.join();
+		announce(this.caller, serve("caller"));
+		WhoAmI.Stub stub = stub("cluster:///WEB");
+		awaitServedBy(stub, "caller");
+		assertThat(this.caller.putMetadata(Map.of("clusterboot.ready", "false"))).succeedsWithin(TIMEOUT);
+		awaitFailure(stub, this.caller.self().address() + " is not ready");
+		assertThat(this.caller.putMetadata(Map.of("clusterboot.ready", "true"))).succeedsWithin(TIMEOUT);
+		awaitServedBy(stub, "caller");
+	}
+
+	@Test
+	void aCallWaitsWhileItsNodeJoins() {
+		this.caller.join();
+		announce(this.caller, serve("caller"));
+		this.caller.suspend();
+		CompletableFuture<String> answer;
+		try {
+			ClusterRuntime starting = node(seeds(), Set.of());
+			starting.join();
+			WhoAmI.Stub stub = stub(starting, "cluster:///web");
+			answer = CompletableFuture.supplyAsync(() -> stub.who(""));
+			assertThat(answer).failsWithin(Duration.ofMillis(300)).withThrowableOfType(TimeoutException.class);
+		}
+		finally {
+			this.caller.resume();
+		}
+		assertThat(answer).succeedsWithin(TIMEOUT).isEqualTo("caller");
 	}
 
 	@Test

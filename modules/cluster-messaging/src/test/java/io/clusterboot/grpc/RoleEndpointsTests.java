@@ -47,6 +47,18 @@ class RoleEndpointsTests {
 		assertThat(RoleEndpoints.of(state, "pricing").servers()).isEmpty();
 	}
 
+	@Test
+	void aServerOnAnotherAddressIsCalledThereWithoutALookupOfItsMember() {
+		Member member = member("pricing-1", "pricing", "")
+			.metadata(Map.of(ClusterNameResolverProvider.PORT, "9090", "clusterboot.grpc-host", "10.0.1.5"))
+			.build();
+		ClusterState state = ClusterState.builder("test", member.id()).members(List.of(member)).build();
+		assertThat(RoleEndpoints.of(state, "pricing").servers()).singleElement().satisfies((server) -> {
+			assertThat(server.address()).hasToString("10.0.1.5:9090");
+			assertThat(server.host().address().host()).isEqualTo("10.0.1.5");
+		});
+	}
+
 	private static Member.Builder member(String host, String role, String port) {
 		return Member.builder(new NodeId(new NodeAddress(host, 7946), 1))
 			.roles(role)

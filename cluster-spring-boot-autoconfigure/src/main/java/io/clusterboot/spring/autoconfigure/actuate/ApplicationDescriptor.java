@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.serving.MemberKind;
 import io.clusterboot.internal.spring.report.ReplicaWatch;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * on the names, so they must not change.
  */
 record ApplicationDescriptor(@Harmless String name, @Harmless List<Replica> members) {
-
-	private static final String LIGHTHOUSE = "lighthouse";
 
 	/** Describes all applications, sorted by name. */
 	static List<ApplicationDescriptor> allOf(ClusterState state, Predicate<Member> handlersKnown,
@@ -38,16 +37,13 @@ record ApplicationDescriptor(@Harmless String name, @Harmless List<Replica> memb
 			.toList();
 	}
 
-	/**
-	 * A lighthouse has no application name, which would be the default name of its
-	 * cluster. The dashboard repeats this rule for its table of members.
-	 */
+	/** The dashboard repeats this rule for its table of members. */
 	private static String nameOf(Member member, ClusterState state, BinaryOperator<String> sanitizer) {
 		String name = member.metadata().get(ReplicaWatch.APPLICATION_KEY);
 		if (name != null) {
 			return sanitizer.apply(ReplicaWatch.APPLICATION_KEY, name);
 		}
-		return member.hasRole(LIGHTHOUSE) ? LIGHTHOUSE : state.name();
+		return MemberKind.applicationOf(member, state);
 	}
 
 	private static String stateOf(Member member) {

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.feature;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,6 +21,9 @@ import io.clusterboot.internal.time.Lateness;
  * shows their problems and takes their steps at a shutdown. Thread-safe.
  */
 public final class NodeServices {
+
+	/** How often a caller that waits asks {@link #isAwaitingJoin}. */
+	public static final Duration JOIN_POLL = Duration.ofMillis(10);
 
 	private final Notices notices = new Notices();
 
@@ -56,6 +60,14 @@ public final class NodeServices {
 	 */
 	public static Cluster.Subscription observe(Cluster cluster, Consumer<? super ClusterEvent> observer) {
 		return (cluster instanceof Provider node) ? node.observe(observer) : cluster.subscribe(observer);
+	}
+
+	/**
+	 * Returns whether a node has just started, and does not know the running members yet.
+	 * That ends after a bounded time, so a client that has found no member may wait.
+	 */
+	public static boolean isAwaitingJoin(Cluster cluster) {
+		return cluster instanceof Provider node && node.isAwaitingJoin();
 	}
 
 	/** Returns a new timer on the thread that all features share. Close it at the end. */
@@ -122,6 +134,11 @@ public final class NodeServices {
 		/** Like {@link Cluster#reportLoad}, but need not wake a thread for a future. */
 		default void sendLoad(MemberLoad load) {
 			CompletableFuture<?> unused = reportLoad(load);
+		}
+
+		/** See {@link NodeServices#isAwaitingJoin}. */
+		default boolean isAwaitingJoin() {
+			return false;
 		}
 
 		/** See {@link NodeServices#observe}. */

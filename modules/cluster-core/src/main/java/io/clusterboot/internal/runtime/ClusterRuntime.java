@@ -23,6 +23,7 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.Member;
 import io.clusterboot.MemberLoad;
+import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.NotMemberException;
@@ -70,6 +71,9 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 	private static final long LISTENERS_TIMEOUT_MS = 2000;
 
 	private static final long RELEASE_TIMEOUT_MS = 2000;
+
+	/** How long clients wait for the first join. A silent seed node delays that. */
+	private static final long JOIN_WAIT_MS = 10_000;
 
 	/** How much later than expected the answer to a heartbeat may arrive. */
 	private static final long CONFIRMATION_DELAY_MS = PeerWait.PROBE.baseMs();
@@ -130,6 +134,8 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 	private volatile long startedAt;
 
 	private boolean joining;
+
+	private volatile long joinAwaitedUntil;
 
 	private boolean closed;
 
@@ -269,6 +275,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		NodeAddress address = bind();
 		if (!this.joining) {
 			this.joining = true;
+			this.joinAwaitedUntil = now() + JOIN_WAIT_MS;
 			this.loop.offer(new Input.Start(System.currentTimeMillis(), now() - this.boundAt));
 			this.contactPoints.start(this.settings.name(), address);
 		}
@@ -304,6 +311,13 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 	/** Returns whether {@link #join} was called. */
 	public synchronized boolean isJoining() {
 		return this.joining;
+	}
+
+	@Override
+	public boolean isAwaitingJoin() {
+		return now() < this.joinAwaitedUntil
+				&& (state().selfMember().filter((self) -> self.status() != MemberStatus.JOINING).isEmpty()
+						|| this.split.notReadyBecause().isPresent());
 	}
 
 	/**
@@ -568,6 +582,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 				return;
 			}
 			this.closed = true;
+			this.joinAwaitedUntil = 0;
 		}
 		boolean left = this.commands.hasLeft();
 		this.watchdog.close();

@@ -3,6 +3,7 @@ package io.clusterboot.internal.serving;
 import java.util.Map;
 import java.util.Set;
 
+import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.internal.PassiveMembers;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,16 @@ public record MemberKind(@Nullable String application, Set<String> roles, boolea
 
 	/** The metadata of a passive member. */
 	public static final Map<String, String> PASSIVE = PassiveMembers.METADATA;
+
+	private static final String LIGHTHOUSE = "lighthouse";
+
+	/**
+	 * Returns the name of the application of a member. A lighthouse has none, which would
+	 * be the default name of its cluster.
+	 */
+	public static String applicationOf(Member member, ClusterState state) {
+		return member.metadata().getOrDefault(APPLICATION_KEY, member.hasRole(LIGHTHOUSE) ? LIGHTHOUSE : state.name());
+	}
 
 	public static MemberKind of(Member member) {
 		return new MemberKind(member.metadata().get(APPLICATION_KEY), member.roles(), PassiveMembers.includes(member));
