@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.discovery;
 import java.util.List;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.spring.discovery.ClusterDiscoveryClient;
 import io.clusterboot.internal.spring.discovery.ClusterReactiveDiscoveryClient;
 import io.clusterboot.internal.spring.discovery.ClusterServiceInstances;
@@ -22,14 +23,16 @@ import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for Spring Cloud discovery clients
- * that find the members of the cluster by role.
+ * that find the members of the cluster by role or application.
  */
 @AutoConfiguration(after = ClusterAutoConfiguration.class, beforeName = {
 		"org.springframework.cloud.client.CommonsClientAutoConfiguration",
@@ -74,8 +77,10 @@ public final class ClusterDiscoveryAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean(name = "clusterReactiveDiscoveryClient")
-		ClusterReactiveDiscoveryClient clusterReactiveDiscoveryClient(ClusterServiceInstances instances) {
-			return new ClusterReactiveDiscoveryClient(instances);
+		ClusterReactiveDiscoveryClient clusterReactiveDiscoveryClient(ClusterServiceInstances instances,
+				ObjectProvider<ReactiveCompositeDiscoveryClient> composite) {
+			return new ClusterReactiveDiscoveryClient(instances, SingletonSupplier
+				.of(() -> composite.stream().flatMap((all) -> all.getDiscoveryClients().stream()).toList()));
 		}
 
 	}
@@ -85,8 +90,8 @@ public final class ClusterDiscoveryAutoConfiguration {
 	static class LoadBalancerConfiguration {
 
 		@Bean
-		LoadBalancerCacheEviction clusterLoadBalancerCacheEviction(ListableBeanFactory beans) {
-			return new LoadBalancerCacheEviction(beans);
+		LoadBalancerCacheEviction clusterLoadBalancerCacheEviction(ListableBeanFactory beans, Cluster cluster) {
+			return new LoadBalancerCacheEviction(beans, NodeServices.of(cluster).newTimer());
 		}
 
 	}

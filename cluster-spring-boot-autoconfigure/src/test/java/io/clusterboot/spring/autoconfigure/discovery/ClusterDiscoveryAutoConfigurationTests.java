@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import com.example.contract.Members;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Evidence;
 import io.clusterboot.LeaderChangedEvent;
@@ -68,10 +69,10 @@ class ClusterDiscoveryAutoConfigurationTests {
 		.withBean(Heartbeats.class);
 
 	@Test
-	void eachRoleAndTheClusterItselfIsAService() {
+	void eachRoleIsAService() {
 		this.contextRunner.run((context) -> {
 			DiscoveryClient client = context.getBean(DiscoveryClient.class);
-			assertThat(client.getServices()).containsExactly("pricing", "test", "web");
+			assertThat(client.getServices()).containsExactly("pricing", "web");
 			assertThat(ports(client, "web")).containsExactly(8080, 8443);
 			assertThat(ports(client, "pricing")).containsExactly(8443);
 			assertThat(ports(client, "test")).containsExactly(8080, 8443);
@@ -120,7 +121,7 @@ class ClusterDiscoveryAutoConfigurationTests {
 		this.contextRunner.run((context) -> {
 			ReactiveDiscoveryClient client = context.getBean(ReactiveDiscoveryClient.class);
 			Flux<ServiceInstance> instances = client.getInstances("web");
-			assertThat(client.getServices().collectList().block()).containsExactly("pricing", "test", "web");
+			assertThat(client.getServices().collectList().block()).containsExactly("pricing", "web");
 			assertThat(instances.map(ServiceInstance::getPort).collectList().block()).containsExactly(8080, 8443);
 			this.cluster.show(FakeCluster.state(2, SELF));
 			assertThat(instances.map(ServiceInstance::getPort).collectList().block()).containsExactly(8080);
@@ -137,7 +138,7 @@ class ClusterDiscoveryAutoConfigurationTests {
 			this.contextRunner.run((context) -> {
 				DiscoveryClient client = context.getBean(DiscoveryClient.class);
 				assertThat(client.getInstances("pricing")).as(other.toString()).isEmpty();
-				assertThat(client.getServices()).as(other.toString()).containsExactly("test", "web");
+				assertThat(client.getServices()).as(other.toString()).containsExactly("web");
 			});
 		}
 	}
@@ -147,7 +148,7 @@ class ClusterDiscoveryAutoConfigurationTests {
 		this.cluster.show(FakeCluster.state(2, SELF, PRICING.toBuilder().status(MemberStatus.WEAKLY_UP).build()));
 		this.contextRunner.run((context) -> {
 			DiscoveryClient client = context.getBean(DiscoveryClient.class);
-			assertThat(client.getServices()).containsExactly("pricing", "test", "web");
+			assertThat(client.getServices()).containsExactly("pricing", "web");
 			assertThat(ports(client, "pricing")).containsExactly(8443);
 			assertThat(ports(client, "web")).containsExactly(8080);
 			assertThat(ports(client, "test")).containsExactly(8080);
@@ -210,6 +211,19 @@ class ClusterDiscoveryAutoConfigurationTests {
 			cache.put("pricing", List.of());
 			this.cluster.emit(new MemberUpEvent(PRICING, null, FakeCluster.state(2, SELF, PRICING)));
 			assertThat(cache.get("pricing")).isNull();
+		});
+	}
+
+	@Test
+	void loadBalancerForgetsInstancesThatALookupCachesAfterTheChange() {
+		this.contextRunner.withBean(InstanceCaches.class).run((context) -> {
+			Cache cache = context.getBean(InstanceCaches.class)
+				.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME);
+			this.cluster.emit(new MemberUpEvent(PRICING, null, FakeCluster.state(2, SELF, PRICING)));
+			for (int lookup = 0; lookup < 3; lookup++) {
+				cache.put("pricing", List.of());
+				Members.await(() -> cache.get("pricing") == null);
+			}
 		});
 	}
 

@@ -3,75 +3,154 @@ package io.clusterboot.internal.spring.discovery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.serving.ServingMembers;
 import io.clusterboot.internal.ServerKind;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.serving.ServiceDirectory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Provides the members of the cluster as {@link ServiceInstance}s. Each role is a
- * service, and the name of the cluster is a service that has all members. The instances
- * are the reachable {@link ServingMembers} that publish the port of their web server.
+ * Provides the web servers in the {@link ServiceDirectory} as {@link ServiceInstance}s.
+ * The name of the cluster finds all of them, unless it is also the name of a role or an
+ * application with a web server.
  */
-public record ClusterServiceInstances(Cluster cluster) {
+public final class ClusterServiceInstances {
 
 	/** The metadata key for the address of the member. */
-	static final String ADDRESS = "clusterboot.address";
+	private static final String ADDRESS = "clusterboot.address";
 
-	private static final int MAX_PORT = 65535;
+	/** The metadata key from which Spring Boot Admin takes the host of the actuator. */
+	private static final String MANAGEMENT_ADDRESS = "management.address";
+
+	private static final String LABEL = "\\p{Alnum}([\\p{Alnum}-]*\\p{Alnum})?";
+
+	/**
+	 * As {@link java.net.URI} reads it: the last of several labels begins with a letter.
+	 */
+	private static final Pattern HOST_NAME = Pattern.compile("((" + LABEL + "\\.)+(?=\\p{Alpha}))?" + LABEL);
+
+	private final Cluster cluster;
+
+	private final Notices notices;
+
+	/** Outlasts the members of that service, so that no other one gets their calls. */
+	private volatile boolean clusterNameIsService;
+
+	public ClusterServiceInstances(Cluster cluster) {
+		this.cluster = cluster;
+		this.notices = NodeServices.of(cluster).notices();
+	}
+
+	Cluster cluster() {
+		return this.cluster;
+	}
+
+	/** Returns whether a lookup that has found nothing should be repeated shortly. */
+	boolean isAwaitingJoin() {
+		return NodeServices.isAwaitingJoin(this.cluster);
+	}
 
 	/** Returns the sorted names of all services that have instances. */
 	List<String> services() {
-		return services(this.cluster.state());
+		return directory().names().stream().filter(this::isHostName).toList();
 	}
 
-	private static List<String> services(ClusterState state) {
-		SortedSet<String> names = new TreeSet<>();
-		for (Member member : ServingMembers.includingWeaklyUp(state, ClusterServiceInstances::isCallable)) {
-			names.add(state.name());
-			names.addAll(member.roles());
+	/** A gateway makes a URI of each name, and has no routes at all if that fails. */
+	private boolean isHostName(String name) {
+		if (HOST_NAME.matcher(name).matches()) {
+			return true;
 		}
-		return List.copyOf(names);
+		this.notices.warnOnce("membership.service-name", name, "The list of services leaves out '" + name
+				+ "', because it cannot be the host of a URI. Give its members a role of ASCII letters, digits and hyphens");
+		return false;
 	}
 
 	List<ServiceInstance> instances(String service) {
-		ClusterState state = this.cluster.state();
+		ServiceDirectory directory = directory();
 		List<ServiceInstance> instances = new ArrayList<>();
-		serving(state, service).forEach((member) -> instances.add(instance(service, member)));
+		for (Member member : meansAll(service, directory) ? directory.all() : directory.find(service)) {
+			warnIfOnlyLocal(member, directory.serverOf(member));
+			instances.add(instance(service, member, directory.state().self().address()));
+		}
 		return instances;
 	}
 
-	/** Returns a value that changes if and only if the instances of a service change. */
+	/** Logs, once for each name, that a lookup has found nothing. */
+	void onNotFound(String service) {
+		ServiceDirectory directory = directory();
+		List<Member> candidates = meansAll(service, directory) ? directory.state().members() : directory.named(service);
+		boolean early = ClusterRuntime.of(this.cluster).filter((node) -> !node.isJoining()).isPresent();
+		String reason = early
+				? "this node joins the cluster only after all beans are created. Call the service later, "
+						+ "as from an ApplicationRunner"
+				: directory.whyNone(service, candidates) + ". The services with instances are " + services();
+		this.notices.warnOnce("membership.service-not-found", service,
+				"Discovery has found no instance of '" + service + "': " + reason);
+	}
+
+	boolean listsThisNode() {
+		ServiceDirectory directory = directory();
+		return directory.state().selfMember().filter(directory.callable()::contains).isPresent();
+	}
+
+	/** Returns a value that changes whenever the instances of a service change. */
 	List<ServingMember> servingMembers() {
-		ClusterState state = this.cluster.state();
-		return services(state).stream()
-			.flatMap((service) -> serving(state, service).stream()
-				.map((member) -> new ServingMember(service, member.id(), member.metadata())))
+		return directory().callable()
+			.stream()
+			.map((member) -> new ServingMember(member.id(), member.status(), member.metadata()))
 			.toList();
 	}
 
-	private static List<Member> serving(ClusterState state, String service) {
-		return ServingMembers.of(state,
-				(member) -> (member.hasRole(service) || service.equals(state.name())) && isCallable(member));
+	private ServiceDirectory directory() {
+		ClusterState state = this.cluster.state();
+		ServiceDirectory directory = new ServiceDirectory(state, ServerKind.HTTP);
+		if (!this.clusterNameIsService && directory.named(state.name())
+			.stream()
+			.anyMatch((member) -> member.metadata().containsKey(ServerKind.HTTP.portKey()))) {
+			this.clusterNameIsService = true;
+		}
+		return directory;
 	}
 
-	private static boolean isCallable(Member member) {
-		return member.reachable() && !member.isStandby() && port(member) > 0;
+	private boolean meansAll(String service, ServiceDirectory directory) {
+		return !this.clusterNameIsService
+				&& ServiceDirectory.asHost(service).equalsIgnoreCase(ServiceDirectory.asHost(directory.state().name()));
 	}
 
-	private static ServiceInstance instance(String service, Member member) {
+	private void warnIfOnlyLocal(Member member, @Nullable NodeAddress called) {
+		String listening = member.metadata().get(ServerKind.HTTP.hostKey());
+		if (listening != null && called != null && !called.host().equalsIgnoreCase(listening)) {
+			this.notices.warnOnce("membership.server-on-loopback", member.address().toString(),
+					"The web server of " + member.address() + " listens only on " + listening
+							+ ", so this node calls it at " + called + ". Remove its server.address. "
+							+ "If a proxy forwards these calls, set its clusterboot.metadata.http-port instead");
+		}
+	}
+
+	/** Describes the web server of a member. Without one, the port is 0. */
+	static ServiceInstance instance(String service, Member member, NodeAddress caller) {
+		NodeAddress server = ServerKind.HTTP.of(member, caller);
+		server = (server != null) ? server : member.address().withPort(0);
 		Map<String, String> metadata = new TreeMap<>(member.metadata());
 		metadata.put(ADDRESS, member.address().toString());
-		return new DefaultServiceInstance(member.address().toString(), service, host(member), port(member),
+		NodeAddress management = ServerKind.MANAGEMENT.of(member, caller);
+		if (management != null && !management.host().equals(server.host())) {
+			metadata.putIfAbsent(MANAGEMENT_ADDRESS, host(management));
+		}
+		return new DefaultServiceInstance(member.address().toString(), service, host(server), server.port(),
 				Boolean.parseBoolean(member.metadata().get(ServerKind.SECURE_KEY)), metadata);
 	}
 
@@ -79,23 +158,11 @@ public record ClusterServiceInstances(Cluster cluster) {
 	 * Spring Cloud puts the host into URIs as it is, so an IPv6 address needs its
 	 * brackets.
 	 */
-	private static String host(Member member) {
-		String host = member.address().host();
-		return host.contains(":") ? "[" + host + "]" : host;
+	private static String host(NodeAddress server) {
+		return server.host().contains(":") ? "[" + server.host() + "]" : server.host();
 	}
 
-	private static int port(Member member) {
-		try {
-			int port = Integer.parseInt(member.metadata().getOrDefault(ServerKind.HTTP.portKey(), ""));
-			return (port <= MAX_PORT) ? port : 0;
-		}
-		catch (NumberFormatException ex) {
-			// The metadata of another node may contain any value.
-			return 0;
-		}
-	}
-
-	record ServingMember(String service, NodeId id, Map<String, String> metadata) {
+	record ServingMember(NodeId id, MemberStatus status, Map<String, String> metadata) {
 	}
 
 }
