@@ -41,7 +41,7 @@ class FeatureTests {
 			Map.entry("ownership",
 					"CheckpointKeeper CompoundOwner DaemonThreads DefaultClusterLocks LockClaim LockName NodeStart "
 							+ "OwnershipRuntime ScheduleReader ShardClaim WatchedHold"),
-			Map.entry("ports", ""),
+			Map.entry("ports", "ReadinessPublisher"),
 			Map.entry("report", "Inspection LocalItem NameAdmission RateLimitCheck ReplicaCheck ReplicaWatch"),
 			Map.entry("shedlock", ""), Map.entry("stores", ""),
 			Map.entry("suspension", "Suspensions SuspensionProtocol"),

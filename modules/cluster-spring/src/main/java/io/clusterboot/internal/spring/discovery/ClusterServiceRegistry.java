@@ -1,0 +1,94 @@
+package io.clusterboot.internal.spring.discovery;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.ports.ReadinessPublisher;
+
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
+import org.springframework.cloud.client.serviceregistry.Registration;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.event.EventListener;
+
+/**
+ * Takes the instance of this node out of service, and back. It accepts the statuses that
+ * scripts for Eureka and Consul send.
+ */
+public final class ClusterServiceRegistry implements ServiceRegistry<Registration> {
+
+	private final ClusterServiceInstances instances;
+
+	private final ClusterRegistration own;
+
+	private final ReadinessPublisher readiness;
+
+	private final ApplicationEventPublisher publisher;
+
+	private final AtomicBoolean registered = new AtomicBoolean();
+
+	public ClusterServiceRegistry(ClusterServiceInstances instances, ClusterRegistration own,
+			ReadinessPublisher readiness, ApplicationEventPublisher publisher) {
+		this.instances = instances;
+		this.own = own;
+		this.readiness = readiness;
+		this.publisher = publisher;
+	}
+
+	/** The health indicators of Spring Cloud stay {@code UNKNOWN} until this event. */
+	@EventListener(HeartbeatEvent.class)
+	void onHeartbeat() {
+		if (this.instances.listsThisNode() && this.registered.compareAndSet(false, true)) {
+			this.publisher.publishEvent(new InstanceRegisteredEvent<>(this, this.own));
+		}
+	}
+
+	@Override
+	public void register(Registration registration) {
+		setStatus(registration, "UP");
+	}
+
+	@Override
+	public void deregister(Registration registration) {
+		setStatus(registration, "OUT_OF_SERVICE");
+	}
+
+	@Override
+	public void setStatus(Registration registration, String status) {
+		requireOwn(registration);
+		boolean inService = switch (status.strip().toUpperCase(Locale.ROOT)) {
+			case "UP", "CANCEL_OVERRIDE" -> true;
+			case "OUT_OF_SERVICE", "DOWN" -> false;
+			default -> throw new IllegalArgumentException("The status must be UP or OUT_OF_SERVICE");
+		};
+		this.readiness.setInService(inService);
+		Loggers.MEMBERSHIP.info(inService ? "In service: {}. Discovery lists it while it is ready"
+				: "Out of service: {}. Discovery does not list it until its status is set to UP, or it restarts",
+				this.own.getInstanceId());
+	}
+
+	@Override
+	@SuppressWarnings({ "unchecked", "TypeParameterUnusedInFormals" }) // as it is
+																		// declared
+	public <T> T getStatus(Registration registration) {
+		requireOwn(registration);
+		String status = this.readiness.isInService() ? "DOWN" : "OUT_OF_SERVICE";
+		return (T) Map.of("status", this.readiness.isReady() ? "UP" : status);
+	}
+
+	private void requireOwn(Registration registration) {
+		if (!this.own.getInstanceId().equals(registration.getInstanceId())) {
+			throw new IllegalArgumentException(
+					"The cluster lists only its members, so pass the Registration bean of this application");
+		}
+	}
+
+	@Override
+	public void close() {
+		// the node leaves on its own
+	}
+
+}
