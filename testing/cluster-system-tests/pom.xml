@@ -173,7 +173,7 @@
 
 	<profiles>
 		<profile>
-			<!-- Only this profile compiles Kotlin and downloads the tracing agents. -->
+			<!-- Only this profile compiles Kotlin, downloads the tracing agents and builds the applications of DiscoveryIT. -->
 			<id>slow</id>
 			<properties>
 				<forkCount>2</forkCount>
@@ -182,6 +182,45 @@
 				<dependency>
 					<groupId>io.clusterboot</groupId>
 					<artifactId>kotlin-application</artifactId>
+					<version>${project.version}</version>
+					<type>pom</type>
+					<scope>test</scope>
+					<exclusions>
+						<exclusion>
+							<groupId>*</groupId>
+							<artifactId>*</artifactId>
+						</exclusion>
+					</exclusions>
+				</dependency>
+				<dependency>
+					<groupId>io.clusterboot</groupId>
+					<artifactId>gateway-application</artifactId>
+					<version>${project.version}</version>
+					<type>pom</type>
+					<scope>test</scope>
+					<exclusions>
+						<exclusion>
+							<groupId>*</groupId>
+							<artifactId>*</artifactId>
+						</exclusion>
+					</exclusions>
+				</dependency>
+				<dependency>
+					<groupId>io.clusterboot</groupId>
+					<artifactId>orders-application</artifactId>
+					<version>${project.version}</version>
+					<type>pom</type>
+					<scope>test</scope>
+					<exclusions>
+						<exclusion>
+							<groupId>*</groupId>
+							<artifactId>*</artifactId>
+						</exclusion>
+					</exclusions>
+				</dependency>
+				<dependency>
+					<groupId>io.clusterboot</groupId>
+					<artifactId>stock-application</artifactId>
 					<version>${project.version}</version>
 					<type>pom</type>
 					<scope>test</scope>
