@@ -12,7 +12,7 @@ import io.clusterboot.internal.time.OutsiderTimes;
  * and the two nodes cannot meet. A node that starts, answers or accepts connections is
  * merely slow, until it has been outside for longer than a start takes. That does not
  * hold for a lost member from which not one byte arrives, unless its row would show that
- * it runs, or a crash is more likely.
+ * it runs, or a crash or a freeze is more likely.
  * <p>
  * A split ends with an answer, with evidence that the process has ended, or when the node
  * no longer counts.
@@ -35,7 +35,7 @@ final class AlarmRule {
 		// One sign of life may be the last one before a crash.
 		Signs signs = node.signs();
 		boolean proven = signs.last() > node.since() && signs.last() - signs.first() >= times.signsSpanMs();
-		if (!proven && hasCrashed(node, view)) {
+		if (!proven && hasStopped(node, view)) {
 			return false;
 		}
 		// It may have restarted, and needs time to merge.
@@ -54,8 +54,8 @@ final class AlarmRule {
 		return apart && view.age(node.since()) >= times.meetMs();
 	}
 
-	/** Whether a crash is the likely reason why a member shows no sign of life. */
-	private static boolean hasCrashed(Outsider node, Viewpoint view) {
+	/** Whether a crash or a freeze is the likely reason why a member shows no life. */
+	private static boolean hasStopped(Outsider node, Viewpoint view) {
 		if (!node.isLost()) {
 			return false;
 		}
@@ -63,6 +63,11 @@ final class AlarmRule {
 		if (node.hadRow()) {
 			return view.age(view.rowsReadAt()) < view.times().meetMs()
 					|| view.rowsReadAt() - node.signs().last() > view.times().missedRenewalMs();
+		}
+		// On loopback, the kernel accepts connections for a frozen process. If a proxy
+		// does so for a running one, the side without a leader raises the alarm.
+		if (node.address().isLoopback() && node.answer().mayBeSlow()) {
+			return view.position() == Position.PRIMARY;
 		}
 		// If a firewall refuses in its name, the side without a leader raises the alarm.
 		// The sidecar of a crashed process is mute before it gives up.

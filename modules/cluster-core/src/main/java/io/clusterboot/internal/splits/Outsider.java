@@ -59,6 +59,11 @@ record Outsider(NodeAddress address, Past past, Signs signs, Reply reply, Set<Me
 	}
 
 	Outsider onFailure(Disconnect reason, String detail, long now) {
+		// Calls time out once a mute connection is old. On loopback, no network can
+		// have failed in the meantime.
+		if (reason == Disconnect.UNREACHABLE && answer() == Answer.MUTE && this.address.isLoopback()) {
+			return this;
+		}
 		Outsider node = with(this.reply.then(reason, detail));
 		if (node.answer() != Answer.DISTRUSTS || hadRow()) {
 			return node;

@@ -37,6 +37,15 @@ class AlarmRuleTests {
 			LOST     | 10    |       | REFUSES   | VOTER            |            | true
 			LOST     | 10    |       | REFUSES   | VOTER lighthouse |            | false
 			LOST     | 10    |       | MUTE      | VOTER lighthouse |            | false
+			# a mute member on this machine is frozen, unless it proves to run or this side has no leader
+			LOST     | 10    |       | MUTE      | VOTER loopback   |            | false
+			LOST     | 200   |       | MUTE      | VOTER loopback   |            | false
+			LOST     | 10    |       | MUTE      | VOTER loopback   | LEADERLESS | true
+			LOST     | 10    |       | SILENT    | VOTER loopback   |            | true
+			LOST     | 10    |       | GIVES_UP  | VOTER loopback   |            | true
+			LOST     | 120   |       | SLOW      | VOTER loopback   |            | false
+			RETURNED | 120   | 99 1  | SLOW      | VOTER loopback   |            | true
+			LOST     | 120   | 99 1  | MUTE      | ROW loopback     | rows       | true
 			# a node is slow for as long as a start takes
 			LOST     | 119   |       | SLOW      | VOTER            |            | false
 			LOST     | 120   |       | SLOW      | VOTER            |            | true

@@ -82,6 +82,31 @@ class SplitWatchTests {
 		assertThat(this.watch.problems()).hasSize(late ? 0 : 1).allMatch((split) -> split.message().contains("proxy"));
 	}
 
+	/** The calls to a frozen process fail in the order of the first row. */
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			127.0.0.1 | SLOW MUTE UNREACHABLE UNREACHABLE | false
+			127.0.0.1 | SLOW UNREACHABLE                  | true
+			10.0.0.2  | SLOW MUTE UNREACHABLE UNREACHABLE | true
+			""")
+	void aFrozenSeedNodeOnThisMachineIsNoSplit(String host, String failures, boolean split) {
+		NodeAddress seed = new NodeAddress(host, 7948);
+		this.watch.start(true);
+		isAloneWith(Member.builder(new NodeId(seed, 1)).build());
+		assertThat(this.watch.isWhole()).isTrue();
+		leadWithVoters(seed);
+		boolean reported = false;
+		for (int round = 0; round < 15; round++) {
+			for (String failure : failures.split(" ", -1)) {
+				this.watch.onLookup(List.of(seed), null, this.clock.addAndGet(3000), true);
+				this.watch.onFailure(seed, new Input.CallFailed(1, Disconnect.valueOf(failure), "no answer"));
+				reported |= !this.watch.problems().isEmpty();
+			}
+		}
+		assertThat(reported).isEqualTo(split);
+		assertThat(this.watch.isWhole()).as("caches rely on its evictions").isFalse();
+	}
+
 	@Test
 	void aNodeIsNotReadyWhileItWaitsForALeaseWhoseHolderIsLate() {
 		this.watch.start(true);
