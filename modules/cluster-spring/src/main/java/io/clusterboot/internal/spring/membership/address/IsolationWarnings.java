@@ -6,11 +6,16 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.MemberUpEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.membership.ApplicationLaunch;
+import io.clusterboot.internal.time.OutsiderTimes;
 import io.clusterboot.settings.ClusterSettings;
 import org.slf4j.event.Level;
 
@@ -58,16 +63,53 @@ public final class IsolationWarnings {
 	public void watch(ConfigurableApplicationContext context) {
 		checkAddress();
 		if (this.deployed) {
-			context.addApplicationListener(
-					GenericApplicationListener.forEventType(PayloadApplicationEvent.class, (event) -> {
-						if (event.getPayload() instanceof MemberUpEvent up) {
-							checkAlone(up.state().members().size());
-						}
-					}));
+			watchMembers(context,
+					CompletableFuture.delayedExecutor(OutsiderTimes.DEFAULT.startMs(), TimeUnit.MILLISECONDS));
 		}
 		else if (!ApplicationLaunch.isTest()) {
 			checkSeedNodes(context.getEnvironment());
 		}
+	}
+
+	/**
+	 * One node must be the first. If its settings describe several nodes on one machine,
+	 * it is alone only if no other one has joined in the time that a start takes.
+	 * @param afterAStart runs a task when that time has passed
+	 */
+	void watchMembers(ConfigurableApplicationContext context, Executor afterAStart) {
+		boolean expectsOthers = expectsOthersOnThisMachine(context.getEnvironment());
+		if (expectsOthers) {
+			checkSeedNodes(context.getEnvironment());
+		}
+		AtomicInteger mostMembers = new AtomicInteger();
+		context
+			.addApplicationListener(GenericApplicationListener.forEventType(PayloadApplicationEvent.class, (event) -> {
+				if (event.getPayload() instanceof MemberUpEvent up) {
+					int members = up.state().members().size();
+					if (!expectsOthers) {
+						checkAlone(members);
+					}
+					else if (mostMembers.getAndAccumulate(members, Math::max) == 0) {
+						afterAStart.execute(() -> {
+							if (context.isActive()) {
+								checkAlone(mostMembers.get());
+							}
+						});
+					}
+				}
+			}));
+	}
+
+	private boolean expectsOthersOnThisMachine(Environment environment) {
+		List<NodeAddress> seeds = this.settings.seedNodes();
+		return seeds.stream().allMatch(NodeAddress::isLoopback)
+				&& seeds.stream().anyMatch((seed) -> seed.port() != this.settings.address().port())
+				&& !isOpenToOtherMachines(environment) && OneMachineCheck.platform(environment).isEmpty();
+	}
+
+	private static boolean isOpenToOtherMachines(Environment environment) {
+		return !environment.containsProperty("clusterboot.host")
+				&& NETWORK_PROPERTIES.stream().anyMatch(environment::containsProperty);
 	}
 
 	/**
@@ -79,9 +121,7 @@ public final class IsolationWarnings {
 		if (voters.isEmpty() || !voters.stream().allMatch(NodeAddress::isLoopback)) {
 			return;
 		}
-		boolean open = !environment.containsProperty("clusterboot.host")
-				&& NETWORK_PROPERTIES.stream().anyMatch(environment::containsProperty);
-		Loggers.MEMBERSHIP.atLevel(open ? Level.WARN : Level.INFO)
+		Loggers.MEMBERSHIP.atLevel(isOpenToOtherMachines(environment) ? Level.WARN : Level.INFO)
 			.log("All seed nodes are on loopback: {}. Replicas on another machine form a cluster of their own, which also "
 					+ "runs each job. For several machines, list addresses that all of them reach in clusterboot.seed-nodes, "
 					+ "or replace that property with clusterboot.contact-points.jdbc=true", voters);

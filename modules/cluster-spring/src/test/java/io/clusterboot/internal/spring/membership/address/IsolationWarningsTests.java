@@ -1,8 +1,14 @@
 package io.clusterboot.internal.spring.membership.address;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.MemberUpEvent;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.QuorumSettings;
@@ -13,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -59,6 +66,49 @@ class IsolationWarningsTests {
 			boolean warns, CapturedOutput output) {
 		new IsolationWarnings(settings(host, seeds).build(), this.machine, deployed).checkAlone(members);
 		assertThat(output.getAll().contains("This node is alone in a container")).isEqualTo(warns);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			# seed nodes             | property                    | then    | warns
+			localhost localhost:7947 | clusterboot.name            | join    | never
+			localhost localhost:7947 | clusterboot.name            | close   | never
+			localhost localhost:7947 | clusterboot.name            | nothing | later
+			localhost localhost:7947 | clusterboot.security.secret | join    | at once
+			localhost localhost:7947 | K_SERVICE                   | join    | at once
+			localhost b:7947         | clusterboot.name            | join    | at once
+			localhost                | clusterboot.name            | join    | at once
+			                         | clusterboot.name            | join    | at once
+			""")
+	void theFirstNodeInAContainerWaitsForOthersThatItExpectsThere(String seeds, String property, String then,
+			String warns, CapturedOutput output) {
+		List<Runnable> delayed = new ArrayList<>();
+		try (GenericApplicationContext context = new GenericApplicationContext()) {
+			context.setEnvironment(new MockEnvironment().withProperty(property, "set"));
+			new IsolationWarnings(settings("localhost", seeds).build(), this.machine, true).watchMembers(context,
+					delayed::add);
+			context.refresh();
+			context.publishEvent(memberUp(1));
+			assertThat(output.getAll().contains("This node is alone")).isEqualTo(warns.equals("at once"));
+			assertThat(output.getAll().contains("All seed nodes are on loopback")).isEqualTo(!warns.equals("at once"));
+			if (then.equals("join")) {
+				context.publishEvent(memberUp(2));
+			}
+			if (!then.equals("close")) {
+				delayed.forEach(Runnable::run);
+				delayed.clear();
+			}
+		}
+		delayed.forEach(Runnable::run);
+		assertThat(output.getAll().contains("This node is alone")).isEqualTo(!warns.equals("never"));
+	}
+
+	private static MemberUpEvent memberUp(int count) {
+		List<Member> members = IntStream.range(0, count)
+			.mapToObj((i) -> Member.builder(new NodeId(new NodeAddress("localhost", 7946 + i), 1)).build())
+			.toList();
+		return new MemberUpEvent(members.get(count - 1), null,
+				ClusterState.builder("shop", members.get(0).id()).members(members).build());
 	}
 
 	@Test
