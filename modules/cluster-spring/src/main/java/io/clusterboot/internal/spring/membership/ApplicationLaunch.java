@@ -29,9 +29,11 @@ public enum ApplicationLaunch {
 		return isCalledBy(ApplicationLaunch::isContainer) ? CONTAINER : MAIN;
 	}
 
+	/** The test kit also starts members on threads that the test has created. */
 	public static boolean isTest() {
 		return isCalledBy((frame) -> frame.getClassName().startsWith("org.junit.")
-				|| frame.getClassName().startsWith("org.testng."));
+				|| frame.getClassName().startsWith("org.testng.")
+				|| frame.getClassName().startsWith("io.clusterboot.spring.test."));
 	}
 
 	/**
