@@ -2,7 +2,6 @@ package com.example.carts;
 
 import java.time.Duration;
 
-import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.spring.test.AutoConfigureTestCluster;
 import io.clusterboot.spring.test.TestCluster;
@@ -39,27 +38,11 @@ class CleanupTests {
 		TestMember first = this.cluster.others().get(1);
 		this.await.until(() -> {
 			this.ownership.move("cleanup", first.address()).join();
-			return owner() == first;
+			return this.cluster.ownerOf("cleanup") == first;
 		});
 		awaitRunOn(first);
 		this.cluster.crash(first);
-		this.cluster.awaitUp();
-		TestMember next = this.await.until(this::owner, (member) -> member != first);
-		awaitRunOn(next);
-	}
-
-	private TestMember owner() {
-		OwnedKey job = this.ownership.owners()
-			.join()
-			.stream()
-			.filter((owned) -> owned.key().equals("cleanup"))
-			.findAny()
-			.orElseThrow();
-		return this.cluster.members()
-			.stream()
-			.filter((member) -> member.address().equals(job.owner()))
-			.findAny()
-			.orElseThrow();
+		awaitRunOn(this.cluster.ownerOf("cleanup"));
 	}
 
 	private void awaitRunOn(TestMember member) {

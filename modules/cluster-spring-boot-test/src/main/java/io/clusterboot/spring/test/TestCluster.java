@@ -10,9 +10,11 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.clusterboot.Cluster;
@@ -25,6 +27,7 @@ import io.clusterboot.internal.bucket4j.Buckets;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.entities.ActiveEntities;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.ownership.Ownership;
 import org.assertj.core.api.AssertProvider;
 
 import org.springframework.context.ConfigurableApplicationContext;
@@ -32,9 +35,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The cluster of a test with {@link AutoConfigureTestCluster}. All members are seed
- * nodes. The application context of the test is the member with the highest address, so
- * it leads only when the others are gone.
+ * The cluster of a test with {@link AutoConfigureTestCluster}. The members that the
+ * annotation starts are the seed nodes. Among them, the application context of the test
+ * has the highest address, so it leads only when the others are gone.
  *
  * <pre class="code">
  * cluster.crash(cluster.leader());
@@ -54,22 +57,32 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	 */
 	private static final Duration VOTING_DELAY = Duration.ofSeconds(3);
 
-	private final Function<TestMember, ConfigurableApplicationContext> loader;
+	private final OwnApplication application;
+
+	private final List<NodeAddress> seedNodes;
+
+	private final TestMember self;
 
 	private final TestNetwork network = new TestNetwork();
 
-	private final List<TestMember> members = new ArrayList<>();
+	private final List<TestMember> members = new CopyOnWriteArrayList<>();
 
 	private final Set<TestMember> paused = new HashSet<>();
 
 	private long restartedAt = System.nanoTime() - VOTING_DELAY.toNanos();
 
-	TestCluster(int size, Function<TestMember, ConfigurableApplicationContext> loader) {
-		this.loader = loader;
-		List<NodeAddress> addresses = freeAddresses(size);
-		for (NodeAddress address : addresses) {
-			this.members.add(new TestMember(address, addresses, this.network.customizerOf(address)));
+	TestCluster(OwnApplication application, List<MemberApplication> others) {
+		this.application = application;
+		this.seedNodes = freeAddresses(others.size() + 1);
+		for (int i = 0; i < others.size(); i++) {
+			this.members.add(createMember(others.get(i), this.seedNodes.get(i)));
 		}
+		this.self = createMember(application, this.seedNodes.get(others.size()));
+		this.members.add(this.self);
+	}
+
+	private TestMember createMember(MemberApplication application, NodeAddress address) {
+		return new TestMember(application, address, this.seedNodes, this.network.customizerOf(address));
 	}
 
 	private static List<NodeAddress> freeAddresses(int count) {
@@ -94,28 +107,53 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 
 	/** Starts the other members, and prepares the context of the test. */
 	void start(ConfigurableApplicationContext own) {
-		others().forEach(this::start);
+		try {
+			others().forEach(TestMember::start);
+		}
+		catch (RuntimeException ex) {
+			// Spring destroys no bean of a context that it has not refreshed
+			close();
+			throw ex;
+		}
 		self().join(own);
 		self().setContext(own);
 	}
 
-	private void start(TestMember member) {
-		member.setContext(this.loader.apply(member));
-	}
-
-	/** Returns all members, whether they run or not, sorted by address. */
+	/**
+	 * Returns all members, whether they run or not. Those of the annotation are sorted by
+	 * address, and the added ones follow in the order of their addition.
+	 * @return the members
+	 */
 	public List<TestMember> members() {
 		return List.copyOf(this.members);
 	}
 
+	/**
+	 * Returns the members of one application, whether they run or not.
+	 * @param application its {@code spring.application.name}
+	 * @return at least one member, in the order of {@link #members()}
+	 * @throws IllegalArgumentException if no member has that name
+	 */
+	public List<TestMember> members(String application) {
+		List<TestMember> found = this.members.stream()
+			.filter((member) -> member.application().name().equals(application))
+			.toList();
+		if (found.isEmpty()) {
+			throw new IllegalArgumentException(
+					"No member runs the application '" + application + "'. The applications are "
+							+ this.members.stream().map((member) -> member.application().name()).distinct().toList());
+		}
+		return found;
+	}
+
 	/** Returns the member that is the application context of the test. */
 	public TestMember self() {
-		return this.members.get(this.members.size() - 1);
+		return this.self;
 	}
 
 	/** Returns all members but that of the test. */
 	public List<TestMember> others() {
-		return List.copyOf(this.members.subList(0, this.members.size() - 1));
+		return this.members.stream().filter((member) -> member != this.self).toList();
 	}
 
 	/**
@@ -130,6 +168,58 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 			throw new IllegalStateException("The leaders are " + leaders + ", not one member:" + describe());
 		}
 		return leaders.get(0);
+	}
+
+	/**
+	 * Returns the member that owns a job, and waits if no running member does, as at the
+	 * start or after a crash. A member that is cut off counts as the owner until the
+	 * leader notices the cut.
+	 * @param job the name in {@code @OnOneMember}, or another key of {@link Ownership}
+	 * @return the owner according to the leader; never a paused member
+	 * @throws AssertionError if there is none for a minute
+	 */
+	public TestMember ownerOf(String job) {
+		OwnerSearch search = new OwnerSearch(job);
+		return await(search::describe, () -> search.find(running()));
+	}
+
+	/**
+	 * Starts an application as a new member, by the rules of {@link TestApplication}.
+	 * Call {@link #awaitUp()} to wait until it has joined.
+	 * <p>
+	 * The member is no seed node, so it does not vote. During a partition, it is on the
+	 * side of the members that {@link #partition} has not named. It is removed before the
+	 * next test method.
+	 * @param name its {@code spring.application.name}
+	 * @param application its class with {@code @SpringBootApplication}
+	 * @param properties entries of the form {@code key=value}
+	 * @return the new member
+	 */
+	public TestMember add(String name, Class<?> application, String... properties) {
+		return add(new OtherApplication(name, List.of(application), List.of(properties), this.application));
+	}
+
+	/**
+	 * Starts a new member with the classes and properties of an existing one. In all else
+	 * it is like a member from {@link #add}.
+	 * @param member any member, also that of the test
+	 * @return the new member
+	 */
+	public TestMember addReplicaOf(TestMember member) {
+		return add(member.application());
+	}
+
+	private TestMember add(MemberApplication application) {
+		// the port of a stopped member is free, but a restart needs it
+		List<NodeAddress> taken = this.members.stream().map(TestMember::address).toList();
+		NodeAddress address = freeAddresses(taken.size() + 1).stream()
+			.filter((free) -> !taken.contains(free))
+			.findFirst()
+			.orElseThrow();
+		TestMember member = createMember(application, address);
+		member.start();
+		this.members.add(member);
+		return member;
 	}
 
 	/**
@@ -176,14 +266,20 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 		if (member.isRunning()) {
 			leave(member);
 		}
-		start(member);
-		this.restartedAt = System.nanoTime();
+		member.start();
+		if (member.isSeedNode()) {
+			this.restartedAt = System.nanoTime();
+		}
 	}
 
 	private void requireOther(TestMember member) {
 		if (member == self()) {
 			throw new IllegalArgumentException("The member " + member
 					+ " is the application context of the test and cannot stop. Use one of TestCluster.others()");
+		}
+		if (!this.members.contains(member)) {
+			throw new IllegalArgumentException("The member " + member
+					+ " is not in this cluster. A member that a test adds is removed before the next test method");
 		}
 	}
 
@@ -226,16 +322,17 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	}
 
 	/**
-	 * Waits until all running members are UP, have a leader, vote and agree on that.
-	 * Their subscriptions to topics and events are then ready. Paused members do not
-	 * count. During a partition, this method fails, so call
+	 * Waits until all running members are UP, have a leader and agree on that, and until
+	 * the seed nodes among them vote. Their subscriptions to topics and events are then
+	 * ready. Paused members do not count. During a partition, this method fails, so call
 	 * {@link #awaitUp(TestMember...)} with the members of the larger side instead.
 	 * @throws AssertionError if that takes longer than a minute
 	 */
 	public void awaitUp() {
 		awaitUp(running().toArray(TestMember[]::new));
-		await("Not all running members vote", () -> System.nanoTime() - this.restartedAt > VOTING_DELAY.toNanos()
-				&& voters().containsAll(running().stream().map(TestMember::address).toList()));
+		await("Not all running seed nodes vote",
+				() -> System.nanoTime() - this.restartedAt > VOTING_DELAY.toNanos() && voters()
+					.containsAll(running().stream().filter(TestMember::isSeedNode).map(TestMember::address).toList()));
 		// the members must also agree on a change of the voters
 		awaitUp(running().toArray(TestMember[]::new));
 	}
@@ -268,13 +365,20 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	}
 
 	private void await(String problem, BooleanSupplier condition) {
+		await(() -> problem, () -> Optional.of(condition.getAsBoolean()).filter(Boolean::booleanValue));
+	}
+
+	private <T> T await(Supplier<String> problem, Supplier<Optional<T>> search) {
 		long deadline = System.nanoTime() + TIMEOUT.toNanos();
-		while (!condition.getAsBoolean()) {
+		Optional<T> found = search.get();
+		while (found.isEmpty()) {
 			if (System.nanoTime() > deadline) {
-				throw new AssertionError(problem + " after " + TIMEOUT.toSeconds() + " s:" + describe());
+				throw new AssertionError(problem.get() + " after " + TIMEOUT.toSeconds() + " s:" + describe());
 			}
 			sleep();
+			found = search.get();
 		}
+		return found.get();
 	}
 
 	private static boolean sees(TestMember member, List<TestMember> expected) {
@@ -305,7 +409,10 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	void reset() {
 		heal();
 		List.copyOf(this.paused).forEach(this::resume);
-		this.members.stream().filter((member) -> !member.isRunning()).forEach(this::restart);
+		this.members.stream().filter((member) -> member.isSeedNode() && !member.isRunning()).forEach(this::restart);
+		// only now, because a member needs a leader to leave
+		this.members.stream().filter((member) -> !member.isSeedNode() && member.isRunning()).forEach(TestCluster::stop);
+		this.members.removeIf((member) -> !member.isSeedNode());
 		awaitUp();
 		if (leader() == self() && !others().isEmpty()) {
 			partition(self());

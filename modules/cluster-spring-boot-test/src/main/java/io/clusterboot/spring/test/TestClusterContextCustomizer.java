@@ -1,60 +1,54 @@
 package io.clusterboot.spring.test;
 
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
-import org.springframework.test.context.SmartContextLoader;
 
 /**
  * Makes the application context of a test a member of a {@link TestCluster}, and first
- * starts the other members: they load the same configuration and come here as well.
+ * starts the other members. Those of the same application come here as well.
  *
- * @param members the number of members
+ * @param members the number of members that run the application of the test
+ * @param applications the other applications
  */
-record TestClusterContextCustomizer(int members) implements ContextCustomizer {
-
-	/** The other member whose context this thread is loading. */
-	private static final ThreadLocal<@Nullable TestMember> LOADING = new ThreadLocal<>();
+record TestClusterContextCustomizer(int members, List<TestApplication> applications) implements ContextCustomizer {
 
 	TestClusterContextCustomizer {
+		requireMember("@AutoConfigureTestCluster", members);
+		applications.forEach((other) -> requireMember("The application '" + other.name() + "'", other.members()));
+	}
+
+	private static void requireMember(String subject, int members) {
 		if (members < 1) {
-			throw new IllegalArgumentException(
-					"@AutoConfigureTestCluster needs at least 1 member, but members is " + members);
+			throw new IllegalArgumentException(subject + " needs at least 1 member, but members is " + members);
 		}
 	}
 
 	@Override
 	public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
-		TestMember loading = LOADING.get();
+		TestMember loading = OwnApplication.loading();
 		if (loading != null) {
 			loading.join(context);
 			TestMember.useFreePorts(context);
 			return;
 		}
-		TestCluster cluster = new TestCluster(this.members, (member) -> load(configuration, member));
+		OwnApplication own = new OwnApplication(configuration, context.getEnvironment());
+		List<MemberApplication> others = new ArrayList<>();
+		for (TestApplication other : this.applications) {
+			others.addAll(Collections.nCopies(other.members(),
+					new OtherApplication(other.name(), List.of(other.classes()), List.of(other.properties()), own)));
+		}
+		others.addAll(Collections.nCopies(this.members - 1, own));
+		TestCluster cluster = new TestCluster(own, others);
 		DefaultSingletonBeanRegistry beans = (DefaultSingletonBeanRegistry) context.getBeanFactory();
 		beans.registerSingleton("testCluster", cluster);
 		beans.registerDisposableBean("testCluster", cluster::close);
 		cluster.start(context);
-	}
-
-	private static ConfigurableApplicationContext load(MergedContextConfiguration configuration, TestMember member) {
-		LOADING.set(member);
-		try {
-			ApplicationContext context = ((SmartContextLoader) configuration.getContextLoader())
-				.loadContext(configuration);
-			return (ConfigurableApplicationContext) context;
-		}
-		catch (Exception ex) {
-			throw new IllegalStateException("Could not start the member " + member.address(), ex);
-		}
-		finally {
-			LOADING.remove();
-		}
 	}
 
 }

@@ -19,7 +19,8 @@ final class TestClusterContextCustomizerFactory implements ContextCustomizerFact
 			List<ContextConfigurationAttributes> attributes) {
 		AutoConfigureTestCluster annotation = TestContextAnnotationUtils.findMergedAnnotation(testClass,
 				AutoConfigureTestCluster.class);
-		return (annotation != null) ? new TestClusterContextCustomizer(annotation.members()) : null;
+		return (annotation != null)
+				? new TestClusterContextCustomizer(annotation.members(), List.of(annotation.applications())) : null;
 	}
 
 }

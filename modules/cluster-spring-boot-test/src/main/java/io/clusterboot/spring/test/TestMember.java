@@ -23,6 +23,8 @@ import org.springframework.core.env.MapPropertySource;
  */
 public final class TestMember {
 
+	private final MemberApplication application;
+
 	private final NodeAddress address;
 
 	private final List<NodeAddress> seedNodes;
@@ -31,7 +33,9 @@ public final class TestMember {
 
 	private volatile @Nullable ConfigurableApplicationContext context;
 
-	TestMember(NodeAddress address, List<NodeAddress> seedNodes, ClusterChannelCustomizer network) {
+	TestMember(MemberApplication application, NodeAddress address, List<NodeAddress> seedNodes,
+			ClusterChannelCustomizer network) {
+		this.application = application;
 		this.address = address;
 		this.seedNodes = seedNodes;
 		this.network = network;
@@ -80,6 +84,36 @@ public final class TestMember {
 	 */
 	public Cluster cluster() {
 		return getBean(Cluster.class);
+	}
+
+	/**
+	 * Returns the port of the web server of this member.
+	 * @return the port, which changes with a restart
+	 * @throws IllegalStateException if this member does not run, or has no web server
+	 */
+	public int webPort() {
+		Integer port = runningContext().getEnvironment().getProperty("local.server.port", Integer.class);
+		if (port == null) {
+			throw new IllegalStateException("The member " + this.address + " has no web server. "
+					+ ((this.application instanceof OwnApplication)
+							? "Set webEnvironment = RANDOM_PORT in @SpringBootTest"
+							: "Check spring.main.web-application-type of the application '" + this.application.name()
+									+ "'"));
+		}
+		return port;
+	}
+
+	MemberApplication application() {
+		return this.application;
+	}
+
+	/** Returns whether this member has been there from the start, and so votes. */
+	boolean isSeedNode() {
+		return this.seedNodes.contains(this.address);
+	}
+
+	void start() {
+		this.context = this.application.start(this);
 	}
 
 	ConfigurableApplicationContext runningContext() {
