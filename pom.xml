@@ -340,6 +340,7 @@
 			</activation>
 			<modules>
 				<module>testing/cluster-benchmarks/application-start</module>
+				<module>testing/cluster-benchmarks/discovery</module>
 				<module>testing/cluster-benchmarks/fleet-application</module>
 				<module>testing/cluster-benchmarks/scalecube</module>
 				<module>testing/cluster-benchmarks</module>
@@ -356,6 +357,7 @@
 				<module>testing/cluster-system-tests/gateway-tests</module>
 				<module>testing/cluster-system-tests/kotlin-application</module>
 				<module>testing/cluster-benchmarks/application-start</module>
+				<module>testing/cluster-benchmarks/discovery</module>
 				<module>testing/cluster-benchmarks/fleet-application</module>
 				<module>testing/cluster-benchmarks/scalecube</module>
 				<module>testing/cluster-benchmarks</module>
@@ -380,6 +382,7 @@
 			</activation>
 			<modules>
 				<module>testing/cluster-benchmarks/application-start</module>
+				<module>testing/cluster-benchmarks/discovery</module>
 				<module>testing/cluster-benchmarks/fleet-application</module>
 				<module>testing/cluster-benchmarks/scalecube</module>
 				<module>testing/cluster-benchmarks</module>
