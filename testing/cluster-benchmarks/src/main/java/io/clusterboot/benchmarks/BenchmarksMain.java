@@ -1,5 +1,6 @@
 package io.clusterboot.benchmarks;
 
+import io.clusterboot.benchmarks.discovery.DiscoveryCommand;
 import io.clusterboot.benchmarks.fleet.FleetCommand;
 import io.clusterboot.benchmarks.membership.MembershipCommand;
 import io.clusterboot.benchmarks.replicas.ReplicasCommand;
@@ -13,7 +14,8 @@ import picocli.CommandLine.Command;
  * Measures Cluster Boot and comparable systems with the same programs.
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
-		mixinStandardHelpOptions = true, subcommands = { ApplicationStartCommand.class, FleetCommand.class,
+		mixinStandardHelpOptions = true,
+		subcommands = { ApplicationStartCommand.class, DiscoveryCommand.class, FleetCommand.class,
 				MembershipCommand.class, ReplicasCommand.class, ReportCommand.class, WorkersCommand.class })
 public final class BenchmarksMain {
 

@@ -44,6 +44,16 @@ public final class Build {
 		return CODE.resolveSibling("../fleet-application/target/fleet-application.jar").normalize();
 	}
 
+	/** Returns the folder of the applications that the command {@code discovery} runs. */
+	public static Path discovery() {
+		return CODE.resolveSibling("../discovery").normalize();
+	}
+
+	/** Returns the folder with the jars of one module below {@link #discovery()}. */
+	public static Path discoveryLibraries(String module) {
+		return discovery().resolve(module).resolve("target/lib");
+	}
+
 	static Path libraries() {
 		return CODE.resolveSibling("lib");
 	}

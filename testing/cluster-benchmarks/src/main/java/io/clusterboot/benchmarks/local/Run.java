@@ -31,8 +31,8 @@ import picocli.CommandLine;
 public record Run(String command, String time, @Nullable Double load, String machine, Map<String, String> versions) {
 
 	private static final Pattern LIBRARY = Pattern
-		.compile("(cluster-core|pekko-cluster|scalecube-cluster|hazelcast|lettuce-core|caffeine|spring-boot)"
-				+ "(?:_[\\d.]+)?-(\\d.*)\\.jar");
+		.compile("(cluster-core|pekko-cluster|scalecube-cluster|hazelcast|lettuce-core|caffeine|spring-boot"
+				+ "|eureka-core)(?:_[\\d.]+)?-(\\d.*)\\.jar");
 
 	static Run of(CommandLine commandLine) throws IOException {
 		String options = commandLine.getParseResult()
@@ -69,7 +69,8 @@ public record Run(String command, String time, @Nullable Double load, String mac
 
 	private static Map<String, String> libraries() throws IOException {
 		Map<String, String> versions = new TreeMap<>();
-		for (Path directory : List.of(Build.libraries(), Build.scaleCubeLibraries())) {
+		for (Path directory : List.of(Build.libraries(), Build.scaleCubeLibraries(),
+				Build.discoveryLibraries("registry"))) {
 			if (Files.isDirectory(directory)) {
 				try (Stream<Path> jars = Files.list(directory)) {
 					jars.map((jar) -> LIBRARY.matcher(jar.getFileName().toString()))

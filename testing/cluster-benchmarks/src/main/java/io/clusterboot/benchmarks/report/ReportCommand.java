@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.clusterboot.benchmarks.discovery.DiscoveryCommand;
 import io.clusterboot.benchmarks.fleet.FleetCommand;
 import io.clusterboot.benchmarks.local.Run;
 import io.clusterboot.benchmarks.membership.MembershipCommand;
@@ -98,6 +99,9 @@ public final class ReportCommand implements Callable<Integer> {
 		}
 		if (command.equals("membership") && part.equals("tables")) {
 			return MembershipCommand.tables(results);
+		}
+		if (command.equals("discovery")) {
+			return DiscoveryCommand.table(results, part);
 		}
 		if (command.equals("fleet")) {
 			return FleetCommand.table(lines, part);
