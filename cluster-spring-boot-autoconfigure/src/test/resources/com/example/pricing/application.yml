@@ -1,3 +1,4 @@
+spring.application.name: pricing
 clusterboot.name: shop
 clusterboot.roles: [ pricing ]
 clusterboot.routers.quotes:
