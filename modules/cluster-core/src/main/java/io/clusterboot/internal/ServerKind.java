@@ -42,6 +42,11 @@ public enum ServerKind {
 		this.hostKey = hostKey;
 	}
 
+	/** Returns whether the servers of a member may get calls. */
+	public static boolean isReady(Member member) {
+		return !"false".equals(member.metadata().get(READY_KEY));
+	}
+
 	/** Returns the key of the port. Its value is empty after the server has stopped. */
 	public String portKey() {
 		return this.portKey;

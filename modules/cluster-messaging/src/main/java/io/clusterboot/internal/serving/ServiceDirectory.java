@@ -100,7 +100,7 @@ public record ServiceDirectory(ClusterState state, ServerKind kind) {
 		if (member.isStandby()) {
 			return "is on standby";
 		}
-		if ("false".equals(member.metadata().get(ServerKind.READY_KEY))) {
+		if (!ServerKind.isReady(member)) {
 			return "is not ready (its runners have not ended, it refuses traffic, or it is out of service)";
 		}
 		return (serverOf(member) == null) ? "has no " + this.kind.portKey() + " in its metadata" : null;

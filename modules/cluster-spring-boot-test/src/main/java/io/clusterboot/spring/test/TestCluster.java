@@ -22,10 +22,12 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.ServerKind;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.bucket4j.Buckets;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.entities.ActiveEntities;
+import io.clusterboot.internal.spring.ports.ReadinessPublisher;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.ownership.Ownership;
 import org.assertj.core.api.AssertProvider;
@@ -324,8 +326,9 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	/**
 	 * Waits until all running members are UP, have a leader and agree on that, and until
 	 * the seed nodes among them vote. Their subscriptions to topics and events are then
-	 * ready. Paused members do not count. During a partition, this method fails, so call
-	 * {@link #awaitUp(TestMember...)} with the members of the larger side instead.
+	 * ready, and discovery lists those that accept traffic. Paused members do not count.
+	 * During a partition, this method fails, so call {@link #awaitUp(TestMember...)} with
+	 * the members of the larger side instead.
 	 * @throws AssertionError if that takes longer than a minute
 	 */
 	public void awaitUp() {
@@ -355,6 +358,17 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 					.distinct()
 					.count() <= 1);
 		await("Not all subscriptions to topics are ready", () -> expected.stream().allMatch(TestCluster::isSubscribed));
+		await("Not all members know which of them are ready",
+				() -> expected.stream().allMatch((member) -> isReadinessKnown(member, expected)));
+	}
+
+	private static boolean isReadinessKnown(TestMember member, List<TestMember> observers) {
+		return member.context()
+			.getBeanProvider(ReadinessPublisher.class)
+			.stream()
+			.allMatch((readiness) -> observers.stream()
+				.flatMap((observer) -> observer.cluster().state().member(member.address()).stream())
+				.allMatch((seen) -> ServerKind.isReady(seen) == readiness.isReady()));
 	}
 
 	private static boolean isSubscribed(TestMember member) {

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.context.annotation.Configuration;
@@ -47,6 +49,17 @@ class AddedMemberTests {
 		assertThat(stock.context().getEnvironment().getProperty("spring.application.name")).isEqualTo("stock");
 		assertThatIllegalStateException().isThrownBy(front::webPort).withMessageContaining("RANDOM_PORT");
 		assertThatIllegalStateException().isThrownBy(stock::webPort).withMessageContaining("web-application-type");
+	}
+
+	@Test
+	void awaitUpReturnsWhenTheOthersKnowTheReadinessOfAMember() {
+		TestMember stock = this.cluster.members("stock").get(0);
+		for (ReadinessState state : List.of(ReadinessState.REFUSING_TRAFFIC, ReadinessState.ACCEPTING_TRAFFIC)) {
+			AvailabilityChangeEvent.publish(stock.context(), state);
+			this.cluster.awaitUp();
+			assertThat(this.cluster.self().cluster().state().member(stock.address()).orElseThrow().metadata())
+				.containsEntry("clusterboot.ready", String.valueOf(state == ReadinessState.ACCEPTING_TRAFFIC));
+		}
 	}
 
 	@Test

@@ -100,6 +100,7 @@ public final class ReadinessPublisher
 
 	/** Returns whether the servers may get calls. */
 	public synchronized boolean isReady() {
+		update();
 		return this.published;
 	}
 
