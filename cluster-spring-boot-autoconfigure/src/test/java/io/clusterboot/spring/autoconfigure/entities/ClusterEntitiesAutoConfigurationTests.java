@@ -113,7 +113,7 @@ class ClusterEntitiesAutoConfigurationTests {
 					"spring.application.name=" + "a".repeat(440), "clusterboot.metadata.k=" + "x".repeat(3071))
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
-				.hasMessageContaining("the limit for both is 3538"));
+				.hasMessageContaining("the limit for both is 3516"));
 	}
 
 	private static ObservationRegistry registry(Tracing tracing) {

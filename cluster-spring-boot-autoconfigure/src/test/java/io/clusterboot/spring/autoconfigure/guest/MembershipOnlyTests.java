@@ -89,6 +89,8 @@ class MembershipOnlyTests {
 				"clusterPropertyConverter", "clusterContactPointsCustomizer", "clusterTransport",
 				"clusterEventListenerFactory", "clusterShutdownSequence", "clusterShutdownDelay",
 				"clusterTransportLifecycle", "clusterSavingLifecycle", "clusterMembershipLifecycle"));
+		// The application may publish the port of a server at any time
+		allowed.add("clusterReadinessPublisher");
 		// Other members ask for the load, the history, the problems and the caches
 		allowed.addAll(List.of("clusterMessenger", "clusterCodecs", "clusterJsonCodec", "clusterMessageThreads",
 				"clusterMessagingServices", "clusterMessageDrainLifecycle", "clusterUndeliveredMessageEventPublisher",

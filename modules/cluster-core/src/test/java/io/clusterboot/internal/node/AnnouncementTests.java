@@ -95,7 +95,7 @@ class AnnouncementTests {
 	void theLongestAnnouncementFitsNextToFullMetadata() {
 		List<String> addresses = Collections.nCopies(Limits.IP_ADDRESSES, "fd00:1111:2222:3333:4444:5555:6666:7777");
 		Map<String, String> full = Map.of("a", "x".repeat(MetadataRoom.APPLICATION_BYTES - 1), "clusterboot.entities",
-				"x".repeat(446));
+				"x".repeat(424));
 		Map<String, String> published = Announcement.withOffers(Announcement.addTo(full,
 				Set.of(Announcement.Flag.values()), Validity.MAX_FACTOR, addresses, this.outputs::add), "12345678");
 		assertThat(Announcement.ipAddresses(published)).isEqualTo(addresses);
