@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.ports.ReadinessPublisher;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
@@ -47,17 +48,17 @@ public final class ClusterServiceRegistry implements ServiceRegistry<Registratio
 	}
 
 	@Override
-	public void register(Registration registration) {
+	public void register(@Nullable Registration registration) {
 		setStatus(registration, "UP");
 	}
 
 	@Override
-	public void deregister(Registration registration) {
+	public void deregister(@Nullable Registration registration) {
 		setStatus(registration, "OUT_OF_SERVICE");
 	}
 
 	@Override
-	public void setStatus(Registration registration, String status) {
+	public void setStatus(@Nullable Registration registration, String status) {
 		requireOwn(registration);
 		boolean inService = switch (status.strip().toUpperCase(Locale.ROOT)) {
 			case "UP", "CANCEL_OVERRIDE" -> true;
@@ -79,8 +80,8 @@ public final class ClusterServiceRegistry implements ServiceRegistry<Registratio
 		return (T) Map.of("status", this.readiness.isReady() ? "UP" : status);
 	}
 
-	private void requireOwn(Registration registration) {
-		if (!this.own.getInstanceId().equals(registration.getInstanceId())) {
+	private void requireOwn(@Nullable Registration registration) {
+		if (registration == null || !this.own.getInstanceId().equals(registration.getInstanceId())) {
 			throw new IllegalArgumentException(
 					"The cluster lists only its members, so pass the Registration bean of this application");
 		}
