@@ -17,7 +17,9 @@ import io.clusterboot.LoadChangedEvent;
 import io.clusterboot.MemberJoiningEvent;
 import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.ServerKind;
 import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.serving.ServiceNames;
 import io.clusterboot.internal.transport.MemberLookup;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
@@ -48,6 +50,8 @@ final class ClusterNameResolver extends NameResolver {
 	private final ConfigOrError serviceConfig;
 
 	private final HostNames hosts;
+
+	private final ServiceNames names = new ServiceNames(ServerKind.GRPC);
 
 	private @Nullable Listener2 listener;
 
@@ -84,7 +88,9 @@ final class ClusterNameResolver extends NameResolver {
 				this.context.execute(() -> this.hosts.forget(removed.member().id()));
 			}
 			else if (event instanceof MemberJoiningEvent joining
-					&& RoleEndpoints.of(event.state(), this.role).candidates().contains(joining.member())) {
+					&& RoleEndpoints.of(this.names.in(event.state()), this.role)
+						.candidates()
+						.contains(joining.member())) {
 				// The result is then known when the member serves.
 				this.context.execute(() -> this.hosts.prefetch(joining.member().id()));
 			}
@@ -118,7 +124,7 @@ final class ClusterNameResolver extends NameResolver {
 			return;
 		}
 		boolean awaitsJoin = this.last == null && NodeServices.isAwaitingJoin(this.cluster);
-		RoleEndpoints servers = RoleEndpoints.of(this.cluster.state(), this.role);
+		RoleEndpoints servers = RoleEndpoints.of(this.names.in(this.cluster.state()), this.role);
 		if (awaitsJoin && servers.servers().isEmpty()) {
 			if (this.poll == null || !this.poll.isPending()) {
 				this.poll = this.context.schedule(this::resolve, NodeServices.JOIN_POLL.toMillis(),

@@ -3,11 +3,9 @@ package io.clusterboot.grpc;
 import java.util.List;
 import java.util.Objects;
 
-import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.ServerKind;
 import io.clusterboot.internal.serving.ServiceDirectory;
 
 /**
@@ -21,8 +19,7 @@ record RoleEndpoints(String name, ServiceDirectory directory, List<Server> serve
 
 	private static final String PORT = ClusterNameResolverProvider.PORT;
 
-	static RoleEndpoints of(ClusterState state, String name) {
-		ServiceDirectory directory = new ServiceDirectory(state, ServerKind.GRPC);
+	static RoleEndpoints of(ServiceDirectory directory, String name) {
 		List<Server> servers = (name.isEmpty() ? directory.all() : directory.find(name)).stream()
 			.map((member) -> new Server(member.id(), Objects.requireNonNull(directory.serverOf(member))))
 			.toList();

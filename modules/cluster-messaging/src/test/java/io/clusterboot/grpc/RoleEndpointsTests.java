@@ -8,6 +8,8 @@ import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.ServerKind;
+import io.clusterboot.internal.serving.ServiceNames;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +36,8 @@ class RoleEndpointsTests {
 		Member weak = member("weak", "pricing", "9090").status(MemberStatus.WEAKLY_UP).build();
 		Member other = member("other", role, port).status(status).reachable(reachable).build();
 		ClusterState state = ClusterState.builder("test", weak.id()).members(List.of(other, weak)).build();
-		assertThat(RoleEndpoints.of(state, "pricing").servers()).map(RoleEndpoints.Server::address)
+		assertThat(RoleEndpoints.of(new ServiceNames(ServerKind.GRPC).in(state), "pricing").servers())
+			.map(RoleEndpoints.Server::address)
 			.containsExactly(new NodeAddress(called, 9090));
 	}
 
@@ -44,7 +47,7 @@ class RoleEndpointsTests {
 			.metadata(Map.of(ClusterNameResolverProvider.PORT, "9090", Member.STANDBY_KEY, "true"))
 			.build();
 		ClusterState state = ClusterState.builder("test", green.id()).members(List.of(green)).build();
-		assertThat(RoleEndpoints.of(state, "pricing").servers()).isEmpty();
+		assertThat(RoleEndpoints.of(new ServiceNames(ServerKind.GRPC).in(state), "pricing").servers()).isEmpty();
 	}
 
 	@Test
@@ -53,10 +56,11 @@ class RoleEndpointsTests {
 			.metadata(Map.of(ClusterNameResolverProvider.PORT, "9090", "clusterboot.grpc-host", "10.0.1.5"))
 			.build();
 		ClusterState state = ClusterState.builder("test", member.id()).members(List.of(member)).build();
-		assertThat(RoleEndpoints.of(state, "pricing").servers()).singleElement().satisfies((server) -> {
-			assertThat(server.address()).hasToString("10.0.1.5:9090");
-			assertThat(server.host().address().host()).isEqualTo("10.0.1.5");
-		});
+		assertThat(RoleEndpoints.of(new ServiceNames(ServerKind.GRPC).in(state), "pricing").servers()).singleElement()
+			.satisfies((server) -> {
+				assertThat(server.address()).hasToString("10.0.1.5:9090");
+				assertThat(server.host().address().host()).isEqualTo("10.0.1.5");
+			});
 	}
 
 	private static Member.Builder member(String host, String role, String port) {

@@ -184,7 +184,7 @@ class ReadinessTests {
 			context.register(Discovery.class);
 			context.registerBean(InitializingBean.class, () -> () -> assertThat(instances(context)).isEmpty());
 		}, CALLER);
-		assertThat(output).contains("joins the cluster only after all beans are created");
+		assertThat(output).contains("begins to join only when its beans and its web server have started");
 	}
 
 	private static ConfigurableApplicationContext childOf(ConfigurableApplicationContext parent) {

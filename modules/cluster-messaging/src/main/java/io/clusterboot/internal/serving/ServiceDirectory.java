@@ -1,6 +1,7 @@
 package io.clusterboot.internal.serving;
 
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -21,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state the members
  * @param kind the servers to find
+ * @param takenByRoles the names that find no application, in any letter case, because
+ * another application has them as roles
  */
-public record ServiceDirectory(ClusterState state, ServerKind kind) {
+public record ServiceDirectory(ClusterState state, ServerKind kind, Set<String> takenByRoles) {
 
 	/** Returns the members that get the calls for a name. */
 	public List<Member> find(String name) {
@@ -43,7 +46,7 @@ public record ServiceDirectory(ClusterState state, ServerKind kind) {
 	/** Returns the sorted names under which the callable members are listed. */
 	public List<String> names() {
 		SortedSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-		callable().stream().flatMap(this::namesOf).map(ServiceDirectory::asHost).forEach(names::add);
+		callable().stream().flatMap(this::namesOf).forEach(names::add);
 		return List.copyOf(names);
 	}
 
@@ -108,17 +111,21 @@ public record ServiceDirectory(ClusterState state, ServerKind kind) {
 
 	private Predicate<Member> isListedUnder(String name) {
 		String host = asHost(name);
-		return (member) -> namesOf(member).anyMatch((listed) -> asHost(listed).equalsIgnoreCase(host));
+		return (member) -> namesOf(member).anyMatch(host::equalsIgnoreCase);
 	}
 
 	private Predicate<Member> isOfApplication(String name) {
 		String host = asHost(name);
-		return (member) -> asHost(MemberKind.applicationOf(member, this.state)).equalsIgnoreCase(host);
+		return (member) -> applicationOf(member).anyMatch(host::equalsIgnoreCase);
 	}
 
 	private Stream<String> namesOf(Member member) {
-		return member.roles().isEmpty() ? Stream.of(MemberKind.applicationOf(member, this.state))
-				: member.roles().stream();
+		return member.roles().isEmpty() ? applicationOf(member) : member.roles().stream().map(ServiceDirectory::asHost);
+	}
+
+	private Stream<String> applicationOf(Member member) {
+		String name = asHost(MemberKind.applicationOf(member, this.state));
+		return this.takenByRoles.contains(name) ? Stream.empty() : Stream.of(name);
 	}
 
 	/** Returns a name as it can stand in a URI. */

@@ -17,9 +17,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ServiceDirectory}.
+ * Tests for {@link ServiceDirectory} and {@link ServiceNames}.
  */
 class ServiceDirectoryTests {
+
+	private final ServiceNames names = new ServiceNames(ServerKind.HTTP);
 
 	@Test
 	void aMemberIsListedUnderItsRolesOrElseUnderItsApplication() {
@@ -39,8 +41,8 @@ class ServiceDirectoryTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "order_service", "order-service", "ORDER-SERVICE", "Order Service" })
 	void aNameIsComparedAsAHostName(String name) {
-		ServiceDirectory directory = directory(member("a", "order_service"), member("b", "shop", "Order-Service"),
-				member("c", "orderservice"));
+		ServiceDirectory directory = directory(member("a", "order_service"),
+				member("b", "ORDER SERVICE", "Order-Service"), member("c", "orderservice"));
 		assertThat(hosts(directory.find(name))).containsExactly("a", "b");
 	}
 
@@ -59,6 +61,28 @@ class ServiceDirectoryTests {
 		assertThat(hosts(directory(withRole, other).find("stock"))).containsExactly("a");
 		assertThat(hosts(directory(with(withRole, "clusterboot.ready", "false"), other).find("stock")))
 			.containsExactly("b");
+	}
+
+	@Test
+	void anApplicationGetsNoCallsForTheRoleOfAnotherOneEvenWhileThatIsAway() {
+		Member pricing = member("b", "pricing");
+		assertThat(hosts(directory(member("a", "calc", "Pricing"), pricing).find("pricing"))).containsExactly("a");
+		assertThat(directory(pricing).find("pricing")).isEmpty();
+		assertThat(hosts(directory(member("b", "pricing", "pricing")).find("pricing"))).containsExactly("b");
+	}
+
+	@Test
+	void theRoleOfAMemberWithoutAServerTakesNoName() {
+		Member worker = member("a", "worker", "pricing").toBuilder()
+			.metadata(Map.of(MemberKind.APPLICATION_KEY, "worker"))
+			.build();
+		assertThat(hosts(directory(worker, member("b", "pricing")).find("pricing"))).containsExactly("b");
+	}
+
+	@Test
+	void anApplicationKeepsAllInstancesWhileAnUpdateGivesItItsNameAsARole() {
+		assertThat(hosts(directory(member("a", "stock", "stock"), member("b", "stock")).find("stock")))
+			.containsExactly("a", "b");
 	}
 
 	@Test
@@ -83,9 +107,8 @@ class ServiceDirectoryTests {
 		assertThat(directory.whyNone("other", List.of())).contains("with the role 'other', or of that application");
 	}
 
-	private static ServiceDirectory directory(Member... members) {
-		return new ServiceDirectory(ClusterState.builder("shop", members[0].id()).members(List.of(members)).build(),
-				ServerKind.HTTP);
+	private ServiceDirectory directory(Member... members) {
+		return this.names.in(ClusterState.builder("shop", members[0].id()).members(List.of(members)).build());
 	}
 
 	private static Member member(String host, String application, String... roles) {

@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
@@ -17,6 +16,7 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.serving.ServiceDirectory;
+import io.clusterboot.internal.serving.ServiceNames;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
@@ -46,8 +46,7 @@ public final class ClusterServiceInstances {
 
 	private final Notices notices;
 
-	/** Outlasts the members of that service, so that no other one gets their calls. */
-	private volatile boolean clusterNameIsService;
+	private final ServiceNames names = new ServiceNames(ServerKind.HTTP);
 
 	public ClusterServiceInstances(Cluster cluster) {
 		this.cluster = cluster;
@@ -65,7 +64,11 @@ public final class ClusterServiceInstances {
 
 	/** Returns the sorted names of all services that have instances. */
 	List<String> services() {
-		return directory().names().stream().filter(this::isHostName).toList();
+		return services(directory());
+	}
+
+	private List<String> services(ServiceDirectory directory) {
+		return directory.names().stream().filter(this::isHostName).toList();
 	}
 
 	/** A gateway makes a URI of each name, and has no routes at all if that fails. */
@@ -81,7 +84,7 @@ public final class ClusterServiceInstances {
 	List<ServiceInstance> instances(String service) {
 		ServiceDirectory directory = directory();
 		List<ServiceInstance> instances = new ArrayList<>();
-		for (Member member : meansAll(service, directory) ? directory.all() : directory.find(service)) {
+		for (Member member : find(service, directory)) {
 			warnIfOnlyLocal(member, directory.serverOf(member));
 			instances.add(instance(service, member, directory.state().self().address()));
 		}
@@ -91,12 +94,17 @@ public final class ClusterServiceInstances {
 	/** Logs, once for each name, that a lookup has found nothing. */
 	void onNotFound(String service) {
 		ServiceDirectory directory = directory();
-		List<Member> candidates = meansAll(service, directory) ? directory.state().members() : directory.named(service);
+		if (!find(service, directory).isEmpty()) {
+			// an instance has appeared since the lookup
+			return;
+		}
+		List<Member> candidates = this.names.meansCluster(service, directory.state()) ? directory.state().members()
+				: directory.named(service);
 		boolean early = ClusterRuntime.of(this.cluster).filter((node) -> !node.isJoining()).isPresent();
 		String reason = early
-				? "this node joins the cluster only after all beans are created. Call the service later, "
-						+ "as from an ApplicationRunner"
-				: directory.whyNone(service, candidates) + ". The services with instances are " + services();
+				? "this node begins to join only when its beans and its web server have started. "
+						+ "Call the service later, as from an ApplicationRunner"
+				: directory.whyNone(service, candidates) + ". The services with instances are " + services(directory);
 		this.notices.warnOnce("membership.service-not-found", service,
 				"Discovery has found no instance of '" + service + "': " + reason);
 	}
@@ -108,26 +116,25 @@ public final class ClusterServiceInstances {
 
 	/** Returns a value that changes whenever the instances of a service change. */
 	List<ServingMember> servingMembers() {
-		return directory().callable()
+		ServiceDirectory directory = directory();
+		directory.takenByRoles().forEach(this::warnOfTakenName);
+		return directory.callable()
 			.stream()
 			.map((member) -> new ServingMember(member.id(), member.status(), member.metadata()))
 			.toList();
 	}
 
 	private ServiceDirectory directory() {
-		ClusterState state = this.cluster.state();
-		ServiceDirectory directory = new ServiceDirectory(state, ServerKind.HTTP);
-		if (!this.clusterNameIsService && directory.named(state.name())
-			.stream()
-			.anyMatch((member) -> member.metadata().containsKey(ServerKind.HTTP.portKey()))) {
-			this.clusterNameIsService = true;
-		}
-		return directory;
+		return this.names.in(this.cluster.state());
 	}
 
-	private boolean meansAll(String service, ServiceDirectory directory) {
-		return !this.clusterNameIsService
-				&& ServiceDirectory.asHost(service).equalsIgnoreCase(ServiceDirectory.asHost(directory.state().name()));
+	private List<Member> find(String service, ServiceDirectory directory) {
+		return this.names.meansCluster(service, directory.state()) ? directory.all() : directory.find(service);
+	}
+
+	private void warnOfTakenName(String name) {
+		this.notices.warnOnce("membership.service-name", name, "Discovery does not find the application '" + name
+				+ "', because another application has a role of that name. Give the members of '" + name + "' a role");
 	}
 
 	private void warnIfOnlyLocal(Member member, @Nullable NodeAddress called) {
