@@ -25,6 +25,7 @@ import org.springframework.cloud.client.serviceregistry.endpoint.ServiceRegistry
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
@@ -38,35 +39,56 @@ import org.springframework.core.env.Environment;
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass(Registration.class)
 @ConditionalOnBean({ ClusterServiceInstances.class, ReadinessPublisher.class })
-@ConditionalOnMissingBean({ Registration.class, ServiceRegistry.class })
 public final class ClusterServiceRegistryAutoConfiguration {
 
-	@Bean
-	ClusterRegistration clusterRegistration(ClusterHolder node, Environment environment,
-			ObjectProvider<ServerPublisher> servers) {
-		return new ClusterRegistration(node.cluster(), environment.getProperty("spring.application.name", ""), () -> {
-			Map<String, String> entries = new HashMap<>();
-			servers.forEach((server) -> entries.putAll(server.entries()));
-			return entries;
-		});
-	}
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnMissingBean({ Registration.class, ServiceRegistry.class })
+	static class RegistryConfiguration {
 
-	@Bean
-	ClusterServiceRegistry clusterServiceRegistry(ClusterServiceInstances instances, ClusterRegistration registration,
-			ReadinessPublisher readiness, ApplicationEventPublisher publisher) {
-		return new ClusterServiceRegistry(instances, registration, readiness, publisher);
+		/** An application may have a {@code ServiceInstance} bean of its own. */
+		@Bean
+		@Fallback
+		Registration clusterRegistration(ClusterHolder node, Environment environment,
+				ObjectProvider<ServerPublisher> servers) {
+			return new ClusterRegistration(node.cluster(), environment.getProperty("spring.application.name", ""),
+					() -> {
+						Map<String, String> entries = new HashMap<>();
+						servers.forEach((server) -> entries.putAll(server.entries()));
+						return entries;
+					});
+		}
+
+		@Bean
+		ClusterServiceRegistry clusterServiceRegistry(ClusterServiceInstances instances, Registration registration,
+				ReadinessPublisher readiness, ApplicationEventPublisher publisher) {
+			return new ClusterServiceRegistry(instances, registration, readiness, publisher);
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+		static class EndpointConfiguration {
+
+			@Bean
+			@ConditionalOnMissingBean(ServiceRegistryEndpoint.class)
+			@ConditionalOnAvailableEndpoint(ServiceRegistryEndpoint.class)
+			ClusterServiceRegistryEndpoint clusterServiceRegistryEndpoint(ServiceRegistry<?> registry,
+					Registration registration) {
+				return new ClusterServiceRegistryEndpoint(registry, registration);
+			}
+
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
-	static class EndpointConfiguration {
+	static class AdvisorConfiguration {
 
 		@Bean
-		@ConditionalOnMissingBean(ServiceRegistryEndpoint.class)
+		@ConditionalOnMissingBean
 		@ConditionalOnAvailableEndpoint(ServiceRegistryEndpoint.class)
-		ClusterServiceRegistryEndpoint clusterServiceRegistryEndpoint(ClusterServiceRegistry registry,
-				ClusterRegistration registration) {
-			return new ClusterServiceRegistryEndpoint(registry, registration);
+		OtherRegistryAdvisor clusterOtherRegistryAdvisor(ReadinessPublisher readiness) {
+			return new OtherRegistryAdvisor(readiness);
 		}
 
 	}

@@ -46,12 +46,17 @@ import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.serviceregistry.Registration;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 
 /**
  * Tests with real web servers that an instance describes its server, and that the
@@ -86,6 +91,18 @@ class OwnInstanceTests {
 		assertThat(refusal.statusCode()).isEqualTo(400);
 		assertThat(refusal.body()).contains("UP or OUT_OF_SERVICE");
 		post(endpoint, "CANCEL_OVERRIDE");
+		awaitInstance(context);
+	}
+
+	@Test
+	void theEndpointOfAnotherRegistryAlsoTakesTheInstanceOutOfTheCluster() throws Exception {
+		ApplicationContext context = run(application().sources(OtherRegistry.class));
+		URI endpoint = awaitInstance(context).getUri().resolve("/actuator/serviceregistry");
+		post(endpoint, "OUT_OF_SERVICE");
+		ServiceRegistry<?> other = context.getBean(ServiceRegistry.class);
+		verify(other).setStatus(any(), eq("OUT_OF_SERVICE"));
+		Members.await(() -> instances(context).isEmpty());
+		post(endpoint, "UP");
 		awaitInstance(context);
 	}
 
@@ -202,6 +219,20 @@ class OwnInstanceTests {
 		@Bean
 		TomcatServletWebServerFactory secondServer() {
 			return new TomcatServletWebServerFactory(0);
+		}
+
+	}
+
+	static class OtherRegistry {
+
+		@Bean
+		Registration otherRegistration() {
+			return mock(Registration.class);
+		}
+
+		@Bean
+		ServiceRegistry<?> otherServiceRegistry() {
+			return mock(ServiceRegistry.class);
 		}
 
 	}

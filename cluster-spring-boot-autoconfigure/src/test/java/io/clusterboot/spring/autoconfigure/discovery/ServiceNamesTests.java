@@ -7,6 +7,7 @@ import java.util.Map;
 
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.MemberUpEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.spring.FakeCluster;
@@ -143,6 +144,34 @@ class ServiceNamesTests {
 				.hasSingleBean(ServiceRegistry.class)
 				.hasSingleBean(ServiceRegistryEndpoint.class)
 				.doesNotHaveBean("clusterRegistration"));
+	}
+
+	@Test
+	void theRegistrationDoesNotCompeteWithAnInstanceOfTheApplication() {
+		ServiceInstance own = new DefaultServiceInstance("own", "own", "localhost", 80, false);
+		this.contextRunner.withBean(ServiceInstance.class, () -> own)
+			.run((context) -> assertThat(context.getBean(ServiceInstance.class)).isSameAs(own));
+	}
+
+	@Test
+	void aTestCanReplaceTheRegistrationWithAMock() {
+		Registration mock = mock(Registration.class);
+		this.contextRunner.withPropertyValues("management.endpoints.web.exposure.include=serviceregistry")
+			.withInitializer((context) -> context
+				.addBeanFactoryPostProcessor((beans) -> beans.registerSingleton("clusterRegistration", mock)))
+			.run((context) -> assertThat(context).hasSingleBean(ServiceRegistryEndpoint.class)
+				.getBean(Registration.class)
+				.isSameAs(mock));
+	}
+
+	@Test
+	void anApplicationWhoseNameIsTheRoleOfAnotherOneIsReported(CapturedOutput output) {
+		Member calc = FakeCluster.member(8083, MemberStatus.UP, Map.of("http-port", "8083"), "stock");
+		this.contextRunner.run((context) -> {
+			this.cluster.emit(new MemberUpEvent(calc, null, FakeCluster.state(2, STOCK, calc)));
+			assertThat(ports(context, "stock")).containsExactly(8083);
+			assertThat(output).contains("does not find the application 'stock'");
+		});
 	}
 
 	@Test

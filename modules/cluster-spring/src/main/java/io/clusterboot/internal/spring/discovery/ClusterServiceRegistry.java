@@ -2,6 +2,8 @@ package io.clusterboot.internal.spring.discovery;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.clusterboot.internal.logging.Loggers;
@@ -23,7 +25,7 @@ public final class ClusterServiceRegistry implements ServiceRegistry<Registratio
 
 	private final ClusterServiceInstances instances;
 
-	private final ClusterRegistration own;
+	private final Registration own;
 
 	private final ReadinessPublisher readiness;
 
@@ -31,8 +33,8 @@ public final class ClusterServiceRegistry implements ServiceRegistry<Registratio
 
 	private final AtomicBoolean registered = new AtomicBoolean();
 
-	public ClusterServiceRegistry(ClusterServiceInstances instances, ClusterRegistration own,
-			ReadinessPublisher readiness, ApplicationEventPublisher publisher) {
+	public ClusterServiceRegistry(ClusterServiceInstances instances, Registration own, ReadinessPublisher readiness,
+			ApplicationEventPublisher publisher) {
 		this.instances = instances;
 		this.own = own;
 		this.readiness = readiness;
@@ -60,15 +62,21 @@ public final class ClusterServiceRegistry implements ServiceRegistry<Registratio
 	@Override
 	public void setStatus(@Nullable Registration registration, String status) {
 		requireOwn(registration);
-		boolean inService = switch (status.strip().toUpperCase(Locale.ROOT)) {
-			case "UP", "CANCEL_OVERRIDE" -> true;
-			case "OUT_OF_SERVICE", "DOWN" -> false;
-			default -> throw new IllegalArgumentException("The status must be UP or OUT_OF_SERVICE");
-		};
+		boolean inService = meansInService(status)
+			.orElseThrow(() -> new IllegalArgumentException("The status must be UP or OUT_OF_SERVICE"));
 		this.readiness.setInService(inService);
 		Loggers.MEMBERSHIP.info(inService ? "In service: {}. Discovery lists it while it is ready"
 				: "Out of service: {}. Discovery does not list it until its status is set to UP, or it restarts",
 				this.own.getInstanceId());
+	}
+
+	/** Returns whether a status puts an instance into service; empty if it is unknown. */
+	public static Optional<Boolean> meansInService(String status) {
+		return switch (status.strip().toUpperCase(Locale.ROOT)) {
+			case "UP", "CANCEL_OVERRIDE" -> Optional.of(true);
+			case "OUT_OF_SERVICE", "DOWN" -> Optional.of(false);
+			default -> Optional.empty();
+		};
 	}
 
 	@Override
@@ -81,7 +89,7 @@ public final class ClusterServiceRegistry implements ServiceRegistry<Registratio
 	}
 
 	private void requireOwn(@Nullable Registration registration) {
-		if (registration == null || !this.own.getInstanceId().equals(registration.getInstanceId())) {
+		if (registration == null || !Objects.equals(this.own.getInstanceId(), registration.getInstanceId())) {
 			throw new IllegalArgumentException(
 					"The cluster lists only its members, so pass the Registration bean of this application");
 		}
