@@ -2,7 +2,6 @@ package io.clusterboot.internal.serving;
 
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -45,7 +44,7 @@ public record ServiceDirectory(ClusterState state, ServerKind kind, Set<String> 
 
 	/** Returns the sorted names under which the callable members are listed. */
 	public List<String> names() {
-		SortedSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		callable().stream().flatMap(this::namesOf).forEach(names::add);
 		return List.copyOf(names);
 	}

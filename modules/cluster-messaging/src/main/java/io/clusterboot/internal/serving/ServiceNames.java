@@ -2,8 +2,8 @@ package io.clusterboot.internal.serving;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 import io.clusterboot.ClusterState;
@@ -21,7 +21,7 @@ public final class ServiceNames {
 
 	private final ServerKind kind;
 
-	private final SortedSet<String> takenByRoles = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+	private final NavigableSet<String> takenByRoles = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
 	private volatile boolean clusterNameIsService;
 
