@@ -163,7 +163,7 @@ final class FakeCluster implements Cluster, NodeServices.Provider {
 
 	@Override
 	public CompletableFuture<Void> putMetadata(Map<String, String> entries) {
-		throw new UnsupportedOperationException();
+		return CompletableFuture.completedFuture(null);
 	}
 
 	@Override
