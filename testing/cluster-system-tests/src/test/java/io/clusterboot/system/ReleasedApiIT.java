@@ -52,7 +52,9 @@ class ReleasedApiIT {
 				.getOldModifier()
 				.filter((access) -> access.getLevel() >= AccessModifier.PROTECTED.getLevel())
 				.isPresent())
-			.toList();
+			.collect(Collectors.toCollection(ArrayList::new));
+		// the comparison also has the package-private members, which no program can use
+		new OutputFilter(Options.newDefault()).filter(releasedTypes);
 		assertThat(releasedTypes).extracting(JApiClass::getFullyQualifiedName)
 			.contains("io.clusterboot.Cluster", "io.clusterboot.spring.test.TestCluster");
 	}
