@@ -70,9 +70,8 @@ class EntitiesAtShutdownContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void withoutTheEarlySaveATaskFindsTheirFieldsAndTheyAreSavedOnce(boolean enabled) {
-		ConfigurableApplicationContext member = start(Meter.class, "clusterboot.enabled=" + enabled,
-				"clusterboot.save-entities-early=false");
+	void aLateCallGetsANewInstanceWithOnlyWhatWasSaved(boolean enabled) {
+		ConfigurableApplicationContext member = start(Meter.class, "clusterboot.enabled=" + enabled);
 		Queue<Runnable> writtenLater = new ConcurrentLinkedQueue<>();
 		this.store.writer = writtenLater::add;
 		ClusterEntities entities = member.getBean(ClusterEntities.class);
@@ -83,10 +82,8 @@ class EntitiesAtShutdownContractTests {
 			return callAll(entities);
 		});
 		member.close();
-		assertThat(task).succeedsWithin(Patience.LIMIT).isEqualTo(Set.of(2));
-		assertThat(writtenLater).hasSameSizeAs(IDS);
-		writtenLater.forEach(Runnable::run);
-		assertThat(this.store.total()).isEqualTo(40);
+		assertThat(task).succeedsWithin(Patience.LIMIT).isEqualTo(Set.of(1));
+		assertThat(writtenLater).hasSize(2 * IDS.size());
 	}
 
 	@Test

@@ -103,15 +103,12 @@ public final class ClusterEntitiesAutoConfiguration {
 	@Bean
 	@ConditionalOnBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
 	EntityNode clusterEntityNode(OwnershipServices services, MessageThreads threads, ClusterSettings cluster,
-			ClusterEntityProperties properties, ClusterShutdownProperties shutdown,
-			ObjectProvider<MessageObserver> observers) {
+			ClusterEntityProperties properties, ObjectProvider<MessageObserver> observers) {
 		EntitySettings settings = properties.settings();
 		MessageObserver observer = observers.getIfAvailable();
 		return new EntityNode(Set.copyOf(cluster.roles())::contains, properties.context(), (started) -> {
 			EntityRuntime entities = services.createEntities(settings, threads.executor(), observer);
-			if (shutdown.saveEntitiesEarly()) {
-				services.saveEarly(entities);
-			}
+			services.saveEarly(entities);
 			return entities;
 		});
 	}
@@ -120,9 +117,8 @@ public final class ClusterEntitiesAutoConfiguration {
 	@Conditional(OnEntityCondition.class)
 	@ConditionalOnBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
 	ScheduledRunsLifecycle clusterScheduledRunsLifecycle(EntityNode node, ShutdownSequence shutdown,
-			ClusterShutdownProperties properties, ConfigurableApplicationContext context) {
-		return new ScheduledRunsLifecycle(node, context, shutdown::workTimeout, !shutdown.timeout().isZero(),
-				properties.saveEntitiesEarly());
+			ConfigurableApplicationContext context) {
+		return new ScheduledRunsLifecycle(node, context, shutdown::workTimeout, !shutdown.timeout().isZero(), true);
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -168,14 +164,13 @@ public final class ClusterEntitiesAutoConfiguration {
 		@Bean
 		LocalEntityLifecycle clusterLocalEntityLifecycle(EntityNode node, ClusterShutdownProperties shutdown,
 				ConfigurableApplicationContext context) {
-			return new LocalEntityLifecycle(ShutdownStage.ENTITIES, true, node, context, leaveTimeout(shutdown));
+			return new LocalEntityLifecycle(ShutdownStage.ENTITIES, node, context, leaveTimeout(shutdown));
 		}
 
 		@Bean
 		LocalEntityLifecycle clusterLocalSavingLifecycle(EntityNode node, ClusterShutdownProperties shutdown,
 				ConfigurableApplicationContext context) {
-			return new LocalEntityLifecycle(ShutdownStage.SAVING, shutdown.saveEntitiesEarly(), node, context,
-					leaveTimeout(shutdown));
+			return new LocalEntityLifecycle(ShutdownStage.SAVING, node, context, leaveTimeout(shutdown));
 		}
 
 		@Bean

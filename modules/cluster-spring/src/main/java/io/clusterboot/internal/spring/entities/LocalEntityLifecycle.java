@@ -24,8 +24,6 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 
 	private final ShutdownStage stage;
 
-	private final boolean enabled;
-
 	private final EntityNode node;
 
 	private final ConfigurableApplicationContext context;
@@ -34,14 +32,10 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 
 	private volatile boolean running;
 
-	/**
-	 * Creates the lifecycle of the stage SAVING or ENTITIES.
-	 * @param enabled whether it passivates the entities when it stops
-	 */
-	public LocalEntityLifecycle(ShutdownStage stage, boolean enabled, EntityNode node,
-			ConfigurableApplicationContext context, Duration timeout) {
+	/** Creates the lifecycle of the stage SAVING or ENTITIES. */
+	public LocalEntityLifecycle(ShutdownStage stage, EntityNode node, ConfigurableApplicationContext context,
+			Duration timeout) {
 		this.stage = stage;
-		this.enabled = enabled;
 		this.node = node;
 		this.context = context;
 		this.timeout = timeout;
@@ -88,7 +82,7 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 	@SuppressWarnings("FutureReturnValueIgnored") // the callback gets each outcome
 	public void stop(Runnable callback) {
 		this.running = !this.context.isClosed();
-		if (this.running || !this.node.hosts() || !this.enabled) {
+		if (this.running || !this.node.hosts()) {
 			callback.run();
 			return;
 		}
