@@ -2,10 +2,13 @@ package com.example.contract.entities;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.AbstractList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -47,6 +50,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.test.context.TestPropertySource;
@@ -66,6 +70,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.validation.beanvalidation.MethodValidationPostProcessor;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -94,7 +100,7 @@ class EntityRollbackContractTests {
 	@BeforeEach
 	void addAnItem(TestInfo test) {
 		this.journal.lines.clear();
-		this.basket = this.entities.get(Basket.class, test.getDisplayName());
+		this.basket = this.entities.get(Basket.class, test.getTestMethod().get().getName() + test.getDisplayName());
 		this.basket.add(1);
 	}
 
@@ -111,102 +117,146 @@ class EntityRollbackContractTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "proxy of a bean", "template of a bean", "interface of a bean", "event for a bean" })
+	@ValueSource(strings = { "proxy of a bean", "template of a bean", "interface of a bean", "event for a bean",
+			"bean on a thread", "reactive bean" })
 	@Tag("slow")
 	@Tag("patient")
-	void rollbackOfAnotherBeanKeepsTheInstance(String way) {
+	void rollbackOfAnotherBeanDiscardsTheInstance(String way) {
 		this.basket.addAndRollBack(way);
-		assertThat(this.basket.size()).isEqualTo(2);
+		assertThat(this.basket.size()).isZero();
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "callback", "thread", "named template", "named operator", "object for a template" })
 	@Tag("slow")
 	@Tag("patient")
-	void rollbackBeforeAnyChangeKeepsUnsavedFields(String way) {
+	void rollbackBeforeAnyChangeDiscardsTheInstance(String way) {
 		this.basket.rollBackAndAdd(way);
-		assertThat(this.basket.size()).isEqualTo(2);
+		assertThat(this.basket.size()).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "template", "savepoint", "operator", "callback", "thread", "proxy of a bean",
+			"template of a bean", "interface of a bean", "event for a bean", "bean on a thread", "reactive bean" })
+	@Tag("slow")
+	@Tag("patient")
+	void fieldsThatMirrorNoDatabaseSurviveEachRollback(String way) {
+		Basket wishes = this.entities.get(WishList.class, way);
+		wishes.addAndRollBack(way);
+		assertThatIOException().isThrownBy(wishes::addAndThrow);
+		assertThat(wishes.size()).isEqualTo(2);
 	}
 
 	@Test
 	@Tag("slow")
 	@Tag("patient")
-	void propertyKeepsChangedFieldsAfterARollbackInAnotherBeanOrThread() {
+	void theLogNamesTheRollbackOfAnotherBeanOnceForEachType(CapturedOutput output) {
 		new ApplicationContextRunner().withUserConfiguration(Application.class)
 			.withInitializer(PatientDefaults::applyTo)
-			.withPropertyValues("clusterboot.enabled=false",
-					"clusterboot.transactions.callbacks-discard-entities=false")
+			.withPropertyValues("clusterboot.enabled=false")
 			.run((context) -> {
-				Basket kept = context.getBean(ClusterEntities.class).get(Basket.class, "kept");
-				kept.addAndRollBack("callback");
-				kept.addAndRollBack("thread");
-				assertThat(kept.size()).isEqualTo(2);
-				kept.addAndRollBack("template of a bean");
-				assertThat(kept.size()).as("each template counts for an entity that has one").isZero();
+				ClusterEntities own = context.getBean(ClusterEntities.class);
+				assertThatIOException().isThrownBy(own.get(Basket.class, "own")::addAndThrow);
+				own.get(WishList.class, "declared").addAndRollBack("proxy of a bean");
+				assertThat(output).doesNotContain("[entities.rollback]");
+				own.get(Basket.class, "first").addAndRollBack("proxy of a bean");
+				own.get(Basket.class, "second").addAndRollBack("proxy of a bean");
+				assertThat(output).containsOnlyOnce("[entities.rollback]")
+					.contains("OpenBasket was running", "Stock.reserve", "mirrorsDatabase = false");
+				own.get(Tally.class, "third").addAndNest(false);
+				assertThat(output).contains("RunningTally was running", "Stock.tryNested");
 			});
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "true, 1", "false, 1", "true, 10000" })
+	@CsvSource({ "true, 1, 100", "false, 1, 100", "true, 10000, 100", "true, 100, 0" })
 	@Tag("slow")
 	@Tag("patient")
-	void changeDeepInTheFieldsIsDiscardedWithTheTransactionOfAHelper(boolean annotated, int rows,
-			CapturedOutput output) {
+	void theTransactionOfAHelperDiscardsWhateverItsCallbackChanges(boolean annotated, int rows, int amount) {
 		Ledger ledger = this.entities.get(Ledger.class, annotated + "/" + rows);
 		ledger.open(rows);
-		ledger.bookAndFail(100, annotated);
-		if (rows > 1000) {
-			assertThat(output).contains("[entities.fields-unknown]");
-		}
+		ledger.bookAndFail(amount, annotated);
 		assertThat(ledger.total()).isZero();
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "steps, 0", "state, 2" })
+	@ValueSource(strings = { "steps", "state" })
 	@Tag("slow")
 	@Tag("patient")
-	void aChangeDuringTheTransactionOfABeanDiscardsOnlyInACallback(String way, int total) {
+	void aChangeDuringTheTransactionOfABeanIsDiscarded(String way) {
 		Ledger ledger = this.entities.get(Ledger.class, way);
 		ledger.open(1);
 		ledger.failIn(way);
-		assertThat(ledger.total()).isEqualTo(total);
+		assertThat(ledger.total()).isZero();
 	}
 
 	@Test
 	@Tag("slow")
 	@Tag("patient")
-	void helperThatIsNoBeanKeepsUnchangedFields() {
+	void helperThatIsNoBeanDiscardsTheInstance() {
 		Visits visits = this.entities.get(Visits.class, "plain");
-		assertThat(List.of(visits.checkAndCount(), visits.checkAndCount())).containsExactly(1, 2);
+		assertThat(List.of(visits.checkAndCount(), visits.checkAndCount())).containsExactly(1, 1);
 	}
 
 	@Test
 	@Tag("slow")
 	@Tag("patient")
-	void helperWhoseCallbackChangesNoFieldKeepsTheInstance() {
-		Ledger ledger = this.entities.get(Ledger.class, "unchanged");
-		ledger.open(100);
-		ledger.bookAndFail(0, true);
-		ledger.bookAndFail(0, false);
-		assertThat(ledger.total()).isEqualTo(100);
-	}
-
-	@Test
-	@Tag("slow")
-	@Tag("patient")
-	void templateOfAnotherBeanKeepsAnInstanceThatHasNone() {
+	void templateOfAnotherBeanDiscardsAnInstanceThatHasNone() {
 		Tally tally = this.entities.get(Tally.class, "trying");
-		assertThat(List.of(tally.addAndTryOut(), tally.addAndTryOut())).containsExactly(1, 2);
+		assertThat(List.of(tally.addAndTryOut(), tally.addAndTryOut())).containsExactly(1, 1);
 	}
 
 	@Test
 	@Tag("slow")
 	@Tag("patient")
-	void nestedTransactionOfAnotherBeanKeepsTheInstance() {
+	void nestedTransactionOfAnotherBeanDiscardsTheInstance() {
 		Tally tally = this.entities.get(Tally.class, "nesting");
-		assertThat(List.of(tally.addAndNest(false), tally.addAndNest(true), tally.addAndNest(false)))
-			.as("a savepoint of its own still discards it")
-			.containsExactly(1, 2, 1);
+		assertThat(List.of(tally.addAndNest(false), tally.addAndNest(true), tally.addAndNest(false))).containsExactly(1,
+				1, 1);
+	}
+
+	@Test
+	@Tag("slow")
+	@Tag("patient")
+	void aCallReadsNoField() {
+		Ledger ledger = this.entities.get(Ledger.class, "lazy");
+		ledger.bookAndFail(0, true);
+		assertThat(ledger.total()).isZero();
+		assertThat(this.journal.lines).doesNotContain("query");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "earlier, false, 1", "read-only, false, 1", "other entity, false, 1", "other entity, true, 1",
+			"request, false, 1", "request, true, 0", "thread, false, 0", "thread, true, 0" })
+	@Tag("slow")
+	@Tag("patient")
+	void rollbackOnAnotherThreadCountsIfTheCallMayHaveCausedIt(String way, boolean asynchronous, int guests,
+			@Autowired Door door, @Autowired Stock stock, @Autowired PlatformTransactionManager transactionManager) {
+		Lobby lobby = this.entities.get(Lobby.class, way + asynchronous);
+		TransactionStatus earlier = way.equals("earlier") ? transactionManager.getTransaction(null) : null;
+		CompletableFuture<Void> call = asynchronous ? lobby.enterLater() : CompletableFuture.runAsync(lobby::enter);
+		await().atMost(Patience.LIMIT).until(() -> !door.waiting.isEmpty());
+		switch (way) {
+			case "earlier" -> transactionManager.rollback(earlier);
+			case "read-only" -> assertThatThrownBy(stock::find).hasMessage("unknown");
+			case "other entity" -> this.basket.addAndRollBack("proxy of a bean");
+			case "request" -> {
+				RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
+				stock.tryOut();
+				RequestContextHolder.resetRequestAttributes();
+			}
+			default -> stock.tryOut();
+		}
+		door.waiting.remove().complete(null);
+		call.join();
+		assertThat(lobby.guests()).isEqualTo(guests);
+	}
+
+	@Test
+	@Tag("slow")
+	@Tag("patient")
+	void retryAfterARollbackOnAnotherThreadRunsWithNewlyLoadedFields() {
+		assertThat(this.entities.get(Tally.class, "elsewhere").addOnAnotherThread(5)).isEqualTo(5);
 	}
 
 	@Test
@@ -430,6 +480,8 @@ class EntityRollbackContractTests {
 				case "proxy of a bean" -> assertThatThrownBy(() -> this.stock.reserve("tea")).hasMessage("tea");
 				case "template of a bean" -> this.stock.tryOut();
 				case "interface of a bean" -> assertThatThrownBy(() -> this.names.save("tea")).hasMessage("duplicate");
+				case "bean on a thread" -> CompletableFuture.runAsync(this.stock::tryOut).join();
+				case "reactive bean" -> this.stock.reserveLater().onErrorComplete().block();
 				case "named template" -> {
 					TransactionTemplate named = new TransactionTemplate(manager);
 					named.setName("add");
@@ -472,6 +524,63 @@ class EntityRollbackContractTests {
 
 	}
 
+	interface WishList extends Basket {
+
+	}
+
+	@ClusterEntity(value = WishList.class, mirrorsDatabase = false)
+	static class OpenWishList extends OpenBasket implements WishList {
+
+		OpenWishList(DataSource database, Reactive reactive, Stock stock, Journal journal) {
+			super(database, reactive, stock, journal);
+		}
+
+	}
+
+	interface Lobby {
+
+		void enter();
+
+		CompletableFuture<Void> enterLater();
+
+		int guests();
+
+	}
+
+	@ClusterEntity(Lobby.class)
+	static class OpenLobby implements Lobby {
+
+		@Autowired
+		private Door door;
+
+		private int guests;
+
+		@Override
+		public void enter() {
+			enterLater().join();
+		}
+
+		@Override
+		public CompletableFuture<Void> enterLater() {
+			this.guests++;
+			CompletableFuture<Void> opened = new CompletableFuture<>();
+			this.door.waiting.add(opened);
+			return opened;
+		}
+
+		@Override
+		public int guests() {
+			return this.guests;
+		}
+
+	}
+
+	static class Door {
+
+		final Queue<CompletableFuture<Void>> waiting = new ConcurrentLinkedQueue<>();
+
+	}
+
 	interface Tally {
 
 		int addAndTryOut();
@@ -485,6 +594,8 @@ class EntityRollbackContractTests {
 		int addAtSecondAttempt(int amount);
 
 		Mono<Integer> addLater(int amount);
+
+		int addOnAnotherThread(int amount);
 
 	}
 
@@ -557,6 +668,17 @@ class EntityRollbackContractTests {
 		}
 
 		@Override
+		@Retryable(delay = 1)
+		public int addOnAnotherThread(int amount) {
+			this.count += amount;
+			if (!this.journal.lines.contains("attempt")) {
+				this.journal.lines.add("attempt");
+				CompletableFuture.runAsync(() -> this.stock.reserve("tea")).join();
+			}
+			return this.count;
+		}
+
+		@Override
 		@Transactional(JDBC)
 		@Retryable(delay = 1)
 		public int addAtSecondAttempt(int amount) {
@@ -589,6 +711,24 @@ class EntityRollbackContractTests {
 
 		private final byte[] marks = new byte[20_000];
 
+		final List<Integer> history = new AbstractList<>() {
+
+			@Override
+			public Integer get(int index) {
+				throw new IndexOutOfBoundsException(index);
+			}
+
+			@Override
+			public int size() {
+				OpenLedger.this.journal.lines.add("query");
+				return 0;
+			}
+
+		};
+
+		@Autowired
+		private Journal journal;
+
 		@Autowired
 		private Stock stock;
 
@@ -601,7 +741,7 @@ class EntityRollbackContractTests {
 		public void bookAndFail(int amount, boolean annotated) {
 			Consumer<Runnable> helper = annotated ? this.stock::inTransaction : this.stock::inTemplate;
 			assertThatThrownBy(() -> helper.accept(() -> {
-				this.rows.get(0).amount().addAndGet(amount);
+				this.rows.values().forEach((row) -> row.amount().addAndGet(amount));
 				throw new IllegalStateException("declined");
 			})).hasMessage("declined");
 		}
@@ -690,6 +830,16 @@ class EntityRollbackContractTests {
 			throw new IllegalStateException(item);
 		}
 
+		@Transactional(transactionManager = JDBC, readOnly = true)
+		void find() {
+			throw new IllegalStateException("unknown");
+		}
+
+		@Transactional("reactive")
+		Mono<Void> reserveLater() {
+			return Mono.error(new IllegalStateException("sold out"));
+		}
+
 		@Transactional(JDBC)
 		void inTransaction(Runnable work) {
 			work.run();
@@ -769,7 +919,8 @@ class EntityRollbackContractTests {
 	@EnableResilientMethods
 	@ImportAutoConfiguration(ClusterEntitiesAutoConfiguration.class)
 	@Import({ Database.class, Journal.class, Stock.class, OpenBasket.class, RunningTally.class, OpenLedger.class,
-			CountedVisits.class, UniqueNames.class, MethodValidationPostProcessor.class })
+			CountedVisits.class, OpenWishList.class, OpenLobby.class, Door.class, UniqueNames.class,
+			MethodValidationPostProcessor.class })
 	static class Application {
 
 		@Bean

@@ -54,34 +54,24 @@ import org.springframework.stereotype.Component;
  * types, or spread them with {@link #role}.
  * <h2>Rollbacks</h2>
  * <p>
- * A rollback does not restore the fields, so it can discard the instance when the call
- * ends. That depends on what has begun the transaction:
+ * A rollback does not restore the fields. So each rollback during a call, a timer or a
+ * scheduled run discards the instance when that work ends, whichever bean has begun the
+ * transaction. If the fields do not mirror the database, say so with
+ * {@link #mirrorsDatabase}.
+ * <p>
+ * A call may hand its transaction to another thread, as with an executor, {@code @Async}
+ * or a reactive type. A transaction on another thread therefore counts too, if it begins
+ * and rolls back while the call runs, even if the call has not caused it. It does not
+ * count in these cases:
  * <ul>
- * <li>If that is {@code @Transactional} on the entity, or a {@code TransactionTemplate}
- * or a transaction manager in one of its fields, the instance is discarded.</li>
- * <li>If that is another bean that runs a callback of the entity and is neither
- * {@code @Async} nor reactive, the instance is discarded if the call has changed its
- * fields before the rollback. The same holds for a helper that is no bean, for a template
- * or an operator with a name, and for the entity's code on another thread. A change is
- * assumed, with a warning, if the fields contain more than 1,000 values. A rollback on
- * another thread counts for each instance of the class whose call lasts throughout the
- * transaction.</li>
- * <li>If that is a repository, or another bean without a parameter of a functional
- * interface, the instance stays with its fields. But if both the entity and that bean
- * have a template, and the bean gets more than texts and numbers, the second case
- * applies.</li>
+ * <li>It is read-only.</li>
+ * <li>It has begun on the thread of another entity's call.</li>
+ * <li>It has begun on the thread of a servlet request, and the method of the entity
+ * neither suspends nor returns a future or a {@code Mono}.</li>
  * </ul>
  * <p>
- * With {@code clusterboot.transactions.callbacks-discard-entities=false}, the fields are
- * not compared, which saves a copy of them before each call. Only the first case then
- * discards an instance. For an entity with a template or a manager, it includes the
- * unnamed templates of other beans. An exception that the interface does not declare
- * discards the instance in any case.
- * <p>
- * The rollback of a {@code TransactionalOperator} is noticed only if the operator is in a
- * field of the entity. Cluster Boot cannot tell whose operator has rolled back. Each such
- * rollback therefore discards all instances on the member that have an operator in a
- * field and are running a call.
+ * Cluster Boot sees the rollbacks of the transaction managers that are beans, or are in a
+ * field of the entity, also inside a {@code TransactionTemplate}.
  * <h2>Retries</h2>
  * <p>
  * If {@code @Retryable} or another interceptor repeats a method after a rollback, the
@@ -172,6 +162,16 @@ public @interface ClusterEntity {
 	 * @return the time; by default {@code clusterboot.watchdog.max-call-time}
 	 */
 	String maxCallTime() default "";
+
+	/**
+	 * Whether the fields hold a copy of what the entity's transactions write, so that a
+	 * rollback makes them wrong. Set it to {@code false} if the fields exist only in
+	 * memory, as a count of attempts does, or if your code changes them only after the
+	 * commit. No rollback then discards the instance, and a retry sees the same fields.
+	 * An exception that the interface does not declare still discards it.
+	 * @return whether each rollback during a call discards the instance
+	 */
+	boolean mirrorsDatabase() default true;
 
 	/**
 	 * The {@link EntityDeadlines} bean that names the entities to activate, so that their

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.autoconfigure.guest.Customers.Basket;
 import io.clusterboot.spring.autoconfigure.guest.Customers.Boundary;
 import io.clusterboot.spring.autoconfigure.guest.Customers.Customer;
 import io.clusterboot.spring.autoconfigure.guest.Customers.CustomerWithTemplate;
@@ -44,17 +45,16 @@ record CustomerSteps(List<ApplicationContext> replicas, World world, Deviations 
 
 	/** A basket keeps its items, however the transactions of other beans end. */
 	List<String> fillBasket(Choices any, String id) {
-		Class<? extends Customer> type = any.among(TYPES);
-		List<Object> history = new ArrayList<>(List.of(type.getSimpleName()));
+		List<Object> history = new ArrayList<>();
 		List<String> basket = new ArrayList<>();
 		for (String item : List.of("tea", "milk", "rice", "salt")) {
-			Customer customer = customer(any, type, id);
+			Basket entity = any.among(this.replicas).getBean(ClusterEntities.class).get(Basket.class, id);
 			Boundary boundary = any.of(Boundary.HELPER_ANNOTATION, Boundary.HELPER_TEMPLATE);
 			Ending ending = any.of(Ending.values());
 			history.add(boundary + " " + ending);
-			call(ending, () -> customer.checkCredit(boundary, ending));
+			call(ending, () -> entity.checkCredit(boundary, ending));
 			basket.add(item);
-			this.deviations.expect("basket", history, customer.add(item), basket);
+			this.deviations.expect("basket", history, entity.add(item), basket);
 		}
 		return basket;
 	}

@@ -28,8 +28,8 @@ import org.springframework.transaction.support.TransactionTemplate;
  * The entities of a {@link Market} that have state: a balance that each call stores, a
  * basket that only the passivation stores, and cached quotes.
  */
-@Import({ Customers.PlainCustomer.class, Customers.TemplateCustomer.class, Customers.Bank.class,
-		Customers.BasketStore.class })
+@Import({ Customers.PlainCustomer.class, Customers.TemplateCustomer.class, Customers.OpenBasket.class,
+		Customers.Bank.class, Customers.BasketStore.class })
 class Customers {
 
 	@Bean
@@ -45,7 +45,8 @@ class Customers {
 	/** What begins a transaction. */
 	enum Boundary {
 
-		OWN_ANNOTATION, OWN_TEMPLATE, NAMED_TEMPLATE, SAVEPOINT, HELPER_ANNOTATION, HELPER_TEMPLATE
+		OWN_ANNOTATION, OWN_TEMPLATE, NAMED_TEMPLATE, SAVEPOINT, HELPER_ANNOTATION, HELPER_TEMPLATE, HELPER_WITH_STATE,
+		OTHER_THREAD
 
 	}
 
@@ -73,11 +74,6 @@ class Customers {
 
 		void depositWithAnnotation(int cents, Ending ending) throws IllegalArgumentException;
 
-		/** Uses a transaction of another bean, in which no code of the entity runs. */
-		void checkCredit(Boundary boundary, Ending ending) throws IllegalArgumentException;
-
-		List<String> add(String item);
-
 		String quote(int article);
 
 		String quoteByParameter(int targetArticle);
@@ -89,6 +85,15 @@ class Customers {
 		String quoteById(int article);
 
 		String quoteByQuery(Query query);
+
+	}
+
+	interface Basket {
+
+		/** Uses a transaction of another bean, in which no code of the entity runs. */
+		void checkCredit(Boundary boundary, Ending ending) throws IllegalArgumentException;
+
+		List<String> add(String item);
 
 	}
 
@@ -104,14 +109,9 @@ class Customers {
 		@Autowired
 		private Bank bank;
 
-		@Autowired
-		private BasketStore store;
-
-		private final List<String> basket = new ArrayList<>();
-
 		private String id;
 
-		private int balance;
+		private Account account;
 
 		public String getId() {
 			return this.id;
@@ -124,19 +124,12 @@ class Customers {
 		@Override
 		public void activate(EntityContext context) {
 			this.id = context.id();
-			this.balance = this.world.balanceOf(this.id);
-			this.basket.addAll(this.world.baskets.getOrDefault(this.id, List.of()));
-		}
-
-		@Override
-		public void passivate() {
-			this.world.baskets.put(this.id, List.copyOf(this.basket));
-			this.store.unsaved.removeAll(this.basket);
+			this.account = new Account(this.id, this.world);
 		}
 
 		@Override
 		public int balance() {
-			return this.balance;
+			return this.account.balance;
 		}
 
 		@Override
@@ -151,8 +144,7 @@ class Customers {
 		@Override
 		public void deposit(int cents, Boundary boundary, Ending ending) {
 			Runnable work = () -> {
-				this.balance += cents;
-				this.world.jdbc.update("merge into wallet key (id) values (?, ?)", this.id, this.balance);
+				this.account.add(cents);
 				ending.reach();
 			};
 			TransactionTemplate custom = new TransactionTemplate(template().getTransactionManager());
@@ -171,14 +163,16 @@ class Customers {
 					}
 					case HELPER_ANNOTATION -> this.bank.runWithAnnotation(work);
 					case HELPER_TEMPLATE -> this.bank.runWithTemplate(work);
+					case HELPER_WITH_STATE -> this.bank.book(this.account, cents, ending);
+					case OTHER_THREAD -> {
+						if (CompletableFuture.runAsync(() -> this.bank.runWithAnnotation(work))
+							.handle((done, failure) -> failure != null)
+							.join()) {
+							ending.reach();
+						}
+					}
 				}
 			});
-		}
-
-		@Override
-		public void checkCredit(Boundary boundary, Ending ending) {
-			attempt(ending, (boundary == Boundary.HELPER_ANNOTATION) ? () -> this.bank.checkWithAnnotation(ending)
-					: () -> this.bank.checkWithTemplate(ending));
 		}
 
 		private static void attempt(Ending ending, Runnable work) {
@@ -190,13 +184,6 @@ class Customers {
 					throw declined;
 				}
 			}
-		}
-
-		@Override
-		public List<String> add(String item) {
-			this.basket.add(item);
-			this.store.unsaved.add(item);
-			return this.basket;
 		}
 
 		@Override
@@ -259,6 +246,71 @@ class Customers {
 
 	}
 
+	/** The state of a customer, which stores each change. */
+	static class Account {
+
+		private final String id;
+
+		private final World world;
+
+		private int balance;
+
+		Account(String id, World world) {
+			this.id = id;
+			this.world = world;
+			this.balance = world.balanceOf(id);
+		}
+
+		void add(int cents) {
+			this.balance += cents;
+			this.world.jdbc.update("merge into wallet key (id) values (?, ?)", this.id, this.balance);
+		}
+
+	}
+
+	@ClusterEntity(value = Basket.class, mirrorsDatabase = false)
+	static class OpenBasket implements Basket, EntityLifecycle {
+
+		@Autowired
+		private World world;
+
+		@Autowired
+		private Bank bank;
+
+		@Autowired
+		private BasketStore store;
+
+		private final List<String> items = new ArrayList<>();
+
+		private String id;
+
+		@Override
+		public void activate(EntityContext context) {
+			this.id = context.id();
+			this.items.addAll(this.world.baskets.getOrDefault(this.id, List.of()));
+		}
+
+		@Override
+		public void passivate() {
+			this.world.baskets.put(this.id, List.copyOf(this.items));
+			this.store.unsaved.removeAll(this.items);
+		}
+
+		@Override
+		public void checkCredit(Boundary boundary, Ending ending) {
+			ActiveCustomer.attempt(ending, (boundary == Boundary.HELPER_ANNOTATION)
+					? () -> this.bank.checkWithAnnotation(ending) : () -> this.bank.checkWithTemplate(ending));
+		}
+
+		@Override
+		public List<String> add(String item) {
+			this.items.add(item);
+			this.store.unsaved.add(item);
+			return this.items;
+		}
+
+	}
+
 	/** The helper bean, which runs transactions with and without a callback. */
 	static class Bank {
 
@@ -279,6 +331,12 @@ class Customers {
 
 		void runWithTemplate(Runnable work) {
 			this.template.executeWithoutResult((status) -> work.run());
+		}
+
+		@Transactional
+		void book(Account account, int cents, Ending ending) {
+			account.add(cents);
+			ending.reach();
 		}
 
 		@Transactional

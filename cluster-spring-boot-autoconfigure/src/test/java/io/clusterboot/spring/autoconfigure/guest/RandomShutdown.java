@@ -21,8 +21,8 @@ import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.LockNotAcquiredException;
 import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.autoconfigure.guest.Customers.Basket;
 import io.clusterboot.spring.autoconfigure.guest.Customers.BasketStore;
-import io.clusterboot.spring.autoconfigure.guest.Customers.Customer;
 import io.clusterboot.spring.autoconfigure.guest.Market.Revised;
 import io.clusterboot.spring.autoconfigure.guest.Market.World;
 import org.assertj.core.api.Assertions;
@@ -166,7 +166,7 @@ final class RandomShutdown {
 	}
 
 	private void add(ApplicationContext replica, int customer, String item) {
-		replica.getBean(ClusterEntities.class).get(Customer.class, "last-" + customer).add(item);
+		replica.getBean(ClusterEntities.class).get(Basket.class, "last-" + customer).add(item);
 		this.items.add(item);
 	}
 

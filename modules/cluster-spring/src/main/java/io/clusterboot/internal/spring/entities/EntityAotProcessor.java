@@ -57,7 +57,7 @@ final class EntityAotProcessor implements BeanRegistrationAotProcessor {
 				generation.getRuntimeHints()
 					.reflection()
 					.registerType(EntityLifecycle.class, MemberCategory.INVOKE_PUBLIC_METHODS);
-				// a host searches them for transaction managers and for the id
+				// a host searches them for transaction managers
 				ReflectionUtils.doWithFields(beanClass, generation.getRuntimeHints().reflection()::registerField);
 			}
 		};

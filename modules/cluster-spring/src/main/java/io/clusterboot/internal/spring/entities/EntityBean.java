@@ -8,7 +8,6 @@ import java.util.Objects;
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.entities.TrackedEntity;
-import io.clusterboot.internal.spring.transactions.Transaction;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +49,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 
 	private volatile boolean rolledBack;
 
+	/** Null if no rollback concerns the instance. */
 	private final @Nullable EntityTransactions transactions;
 
 	EntityBean(Object exposed, Object target, EntityClass type, @Nullable ActiveEntities active) {
@@ -57,7 +57,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 		this.target = target;
 		this.type = type;
 		this.active = active;
-		this.transactions = Transaction.SUPPORTED ? new EntityTransactions(this, target, type) : null;
+		this.transactions = (type.rollbacks != null) ? new EntityTransactions(this, type, type.rollbacks) : null;
 	}
 
 	@Override
@@ -76,14 +76,13 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 			}
 		}
 		if (this.transactions != null) {
-			this.transactions.inspect();
+			this.transactions.observeManagersOf(this.target);
 		}
 		if (lifecycle() instanceof EntityLifecycle lifecycle) {
 			run(() -> lifecycle.activate(context));
 		}
 		Assert.state(!(this.rolledBack && this.advised && this.exposed instanceof EntityLifecycle),
 				"The transaction around activate has rolled back, which does not restore fields");
-		endTurn();
 		this.rolledBack = false;
 		this.context = context;
 	}
@@ -94,7 +93,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	}
 
 	private void run(Runnable work) {
-		enter(false);
+		enter(false, false);
 		try {
 			work.run();
 		}
@@ -104,22 +103,16 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	}
 
 	/** Starts a turn on the current thread. Only a call can be refused. */
-	void enter(boolean call) {
+	void enter(boolean call, boolean asynchronous) {
 		this.entered = !(call && this.advised);
 		if (this.transactions != null) {
-			this.transactions.enter();
+			this.transactions.enter(asynchronous);
 		}
 	}
 
 	void leave() {
 		if (this.transactions != null) {
 			this.transactions.leave();
-		}
-	}
-
-	private void endTurn() {
-		if (this.transactions != null) {
-			this.transactions.endTurn();
 		}
 	}
 
@@ -130,7 +123,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 		if (transactions == null) {
 			return invocation.proceed();
 		}
-		transactions.join(Transaction.ofThread());
+		transactions.onInvocation();
 		Method method = invocation.getMethod();
 		Assert.state(!this.rolledBack || !ClassUtils.hasMethod(EntityLifecycle.class, method),
 				() -> method.getName() + " is not retried after a rollback, as it would see the changed fields");
@@ -154,7 +147,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	}
 
 	/** Whether the fields may contain a change that has rolled back. */
-	private boolean isDirty() {
+	boolean isDirty() {
 		return this.rolledBack && this.context != null;
 	}
 
@@ -181,9 +174,10 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 
 	@Override
 	public boolean isSound() {
-		endTurn();
-		return !this.rolledBack
-				&& !(this.entered && this.transactions != null && this.transactions.mayHaveRolledBack());
+		if (this.transactions != null) {
+			this.transactions.checkOtherThreads();
+		}
+		return !this.rolledBack;
 	}
 
 	@Override
@@ -194,7 +188,6 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	}
 
 	void destroy(String beanName, ConfigurableBeanFactory beans) {
-		endTurn();
 		this.substitutes.forEach((substitute) -> substitute.destroy(beanName, beans));
 		beans.destroyBean(beanName, this.target);
 		if (this.active != null) {

@@ -7,7 +7,6 @@ import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.spring.beans.WrappingAdvice;
-import io.clusterboot.internal.spring.transactions.Transaction;
 import org.aopalliance.aop.Advice;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +16,6 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.CacheInterceptor;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -35,28 +32,21 @@ final class EntityClass {
 
 	final boolean isScheduled;
 
-	final SingletonSupplier<EntityCode> code;
-
-	/** Whether a rollback around a callback of an instance can discard it. */
-	final boolean callbacksDiscard;
-
-	final boolean hasManagers;
+	/** Null if no rollback concerns the instances. */
+	final @Nullable Rollbacks rollbacks;
 
 	private final String beanName;
 
 	private final ConfigurableListableBeanFactory beans;
 
-	EntityClass(EntityDefinition definition, ConfigurableListableBeanFactory beans, Notices notices) {
+	EntityClass(EntityDefinition definition, ConfigurableListableBeanFactory beans, Notices notices,
+			@Nullable Rollbacks rollbacks) {
 		this.notices = notices;
 		this.type = definition.beanClass();
 		this.isScheduled = !ScheduledMethod.methodsOf(this.type).isEmpty();
 		this.beanName = definition.beanName();
 		this.beans = beans;
-
-		this.code = SingletonSupplier.of(() -> new EntityCode(this.type, beans));
-		this.callbacksDiscard = beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class)
-			.getProperty("clusterboot.transactions.callbacks-discard-entities", Boolean.class, true);
-		this.hasManagers = Transaction.SUPPORTED && EntityTransactions.observeManagers(beans);
+		this.rollbacks = rollbacks;
 	}
 
 	EntityBean create(@Nullable ActiveEntities active) {
@@ -93,10 +83,10 @@ final class EntityClass {
 		return wraps;
 	}
 
-	void warnOfUnknownFields() {
-		this.notices.warnOnce("entities.fields-unknown", this.beanName,
-				"A rollback discards an entity that may be unchanged: the fields of " + this.type.getName()
-						+ " are too large to compare, or cannot be read. Save them in each call, or see clusterboot.transactions.callbacks-discard-entities");
+	void warnOfRollback(String transaction) {
+		this.notices.warnOnce("entities.rollback", this.beanName, "A rollback has discarded an entity: "
+				+ this.type.getName() + " was running during the rollback of " + transaction
+				+ ". Unsaved fields are lost. If its fields do not mirror the database, set mirrorsDatabase = false in @ClusterEntity");
 	}
 
 	void warnOfWriteAfterRollback() {

@@ -16,7 +16,9 @@ import io.clusterboot.internal.offers.Offer;
 import io.clusterboot.internal.spring.beans.PlacedWork;
 import io.clusterboot.internal.spring.entities.EntityInterface.Operation;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
+import io.clusterboot.internal.spring.transactions.Transaction;
 import io.clusterboot.spring.ClusterEntity;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.autoproxy.AbstractAutoProxyCreator;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -47,6 +49,8 @@ public final class HostedEntities implements SmartInitializingSingleton, Applica
 	private final ConfigurableListableBeanFactory beans;
 
 	private final EntityRuntime runtime;
+
+	private @Nullable Rollbacks rollbacks;
 
 	public HostedEntities(EntityGuard guard, EntityNode node, Codecs codecs, ConfigurableListableBeanFactory beans) {
 		this.guard = guard;
@@ -91,11 +95,19 @@ public final class HostedEntities implements SmartInitializingSingleton, Applica
 		}
 		ActiveEntities active = beans.getBeanProvider(ActiveEntities.class).getIfAvailable();
 		SingletonSupplier<EntityClass> shared = SingletonSupplier
-			.of(() -> new EntityClass(entity, beans, this.runtime.notices()));
+			.of(() -> new EntityClass(entity, beans, this.runtime.notices(),
+					(Transaction.SUPPORTED && entity.annotation().mirrorsDatabase()) ? rollbacks() : null));
 		return new EntityType(entity.typeName(), entity.idleTimeout(beans), entity.maxCallTime(beans),
 				() -> shared.obtain().create(active),
 				(instance) -> ((EntityBean) instance).destroy(entity.beanName(), beans), methods,
 				entity.deadlines(beans), null);
+	}
+
+	private synchronized Rollbacks rollbacks() {
+		if (this.rollbacks == null) {
+			this.rollbacks = new Rollbacks(this.beans);
+		}
+		return this.rollbacks;
 	}
 
 	@Override

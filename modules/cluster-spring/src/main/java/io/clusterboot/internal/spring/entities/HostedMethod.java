@@ -34,7 +34,7 @@ record HostedMethod(Operation operation, CallerContext context, Notices notices)
 	public @Nullable Object invoke(Object entity, @Nullable Object[] arguments) throws Exception {
 		EntityBean instance = (EntityBean) entity;
 		Invocation method = Invocation.of(this.operation.method(), instance.exposed);
-		instance.enter(true);
+		instance.enter(true, isAsynchronous());
 		try {
 			Object answer = switch (this.operation.style()) {
 				case BLOCKING, FUTURE -> this.operation.service().returnType().toAnswer(method.invoke(arguments));

@@ -118,7 +118,7 @@ record ScheduledMethod(Method method, RunRule rule, RunDecorator decorator) impl
 	private @Nullable Object invoke(EntityBean instance) throws Exception {
 		Method invocable = AopUtils.selectInvocableMethod(this.method, instance.exposed.getClass());
 		ReflectionUtils.makeAccessible(invocable);
-		instance.enter(true);
+		instance.enter(true, false);
 		try {
 			return Invocation.of(invocable, instance.exposed).invoke(new Object[0]);
 		}
