@@ -1,268 +1,244 @@
 package com.example.contract.entities;
 
-import java.util.Arrays;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import javax.cache.annotation.CacheRemoveAll;
+import javax.cache.annotation.CacheResult;
 
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.Caching;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
-import org.springframework.cache.interceptor.KeyGenerator;
-import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.context.annotation.Bean;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * No id gets the cached result of another, and an eviction finds its entry. Each computed
- * result is unique. The caches store copies and outlast a member, as remote ones do.
+ * No id gets the cached result of another: an entity has no caching annotation, and
+ * caches in another bean. Each computed result is unique.
  */
-@Tag("slow")
-@Tag("patient")
 class EntityCacheKeyContractTests {
 
-	private final ConcurrentMapCacheManager caches = new ConcurrentMapCacheManager();
+	static Stream<Arguments> annotatedEntities() {
+		return Stream.of(Arguments.of(WithoutTheId.class, "@Cacheable on offer()"),
+				Arguments.of(WithTheId.class, "@Cacheable on offer()"),
+				Arguments.of(Putting.class, "@CachePut on offer()"),
+				Arguments.of(Evicting.class, "@CacheEvict on withdraw()"),
+				Arguments.of(Combining.class, "@Caching on withdraw()"),
+				Arguments.of(WithJCache.class, "@CacheResult on offer()"),
+				Arguments.of(RemovingWithJCache.class, "@CacheRemoveAll on withdraw()"),
+				Arguments.of(WithAnAnnotationOfItsOwn.class, "@Remembered on offer()"),
+				Arguments.of(WithAnAnnotatedClass.class, "@Cacheable, "),
+				Arguments.of(WithAnAnnotatedInterface.class, "@Cacheable on offer()"));
+	}
 
-	EntityCacheKeyContractTests() {
-		this.caches.setBeanClassLoader(getClass().getClassLoader());
-		this.caches.setStoreByValue(true);
+	@ParameterizedTest
+	@MethodSource("annotatedEntities")
+	void aCachingAnnotationOnAnEntityFailsTheStart(Class<?> entity, String annotation) {
+		EntityApplications.local(Caches.class, Offers.class, entity)
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll(entity.getSimpleName(), "has " + annotation, "Keep the value in a field"));
 	}
 
 	@Test
-	void generatorWithoutTheIdSharesNoneOfManyResults() {
-		as("ann", (ann) -> {
-			List<String> first = offersOf(ann);
-			assertThat(offersOf(ann)).isEqualTo(first);
-			as("bob", (bob) -> assertThat(offersOf(bob)).allMatch((text) -> text.startsWith("bob")));
-			assertThat(offersOf(ann)).allMatch((text) -> text.startsWith("ann"));
-		});
-	}
-
-	@Test
-	void parameterWhoseNameContainsTargetIsNoId() {
-		as("ann", (ann) -> assertThat(ann.route("Oslo")).isEqualTo(ann.route("Oslo")));
-		as("bob", (bob) -> assertThat(bob.route("Oslo")).startsWith("bob"));
-	}
-
-	@Test
-	void keyWithTheIdFromInsideAnArgumentIsCachedUntilItsEviction() {
-		as("ann", (ann) -> assertCachedUntilEvictionOf("ann:3", () -> ann.miles(new Month("ann", 3))));
-	}
-
-	@Test
-	void generatorThatEncodesTheIdMissesNoEviction() {
-		as("ann", (ann) -> {
-			assertFreshAfterEvictionOf("ANN.card", () -> ann.card()[0]);
-			assertFreshAfterEvictionOf("ANN.seat", () -> ann.seat().join());
-			assertFreshAfterEvictionOf("ANN.meal", () -> ann.meal().join());
-		});
-	}
-
-	@Test
-	void generatedKeysOfOwnPutsAndEvictionsFindTheirEntries() {
-		as("ann", (ann) -> {
-			String put = ann.renew(1);
-			assertThat(ann.offer(1)).isEqualTo(put);
+	void anotherBeanCachesAndEvictsForEachId() {
+		EntityApplications.local(Caches.class, Offers.class, FrequentTraveller.class).run((context) -> {
+			Traveller ann = context.getBean(ClusterEntities.class).get(Traveller.class, "ann");
+			Traveller lee = context.getBean(ClusterEntities.class).get(Traveller.class, "ann-lee");
+			List<String> offers = offersOf(ann);
+			assertThat(offersOf(ann)).isEqualTo(offers);
+			assertThat(offersOf(lee)).allMatch((offer) -> offer.startsWith("ann-lee "));
+			lee.withdraw(1);
+			assertThat(ann.offer(1)).isEqualTo(offers.get(1));
 			ann.withdraw(1);
-			assertThat(ann.offer(1)).isNotEqualTo(put);
+			assertThat(ann.offer(1)).isNotEqualTo(offers.get(1));
 		});
-	}
-
-	@Test
-	void keyThatBeginsWithTheIdIsTheOnlyOneAndFindsWhatOthersHavePut() {
-		as("ann", (ann) -> {
-			assertThat(Map.of("ann", ann.status(), "ann:bob", ann.gift("ann", "bob")).keySet())
-				.isEqualTo(((Map<?, ?>) this.caches.getCache("trips").getNativeCache()).keySet());
-			this.caches.getCache("trips").put("ann", "gold");
-			assertThat(ann.status()).isEqualTo("gold");
-		});
-	}
-
-	@Test
-	void twoIdsInOneKeyShareNoResult() {
-		as("ann", (ann) -> assertThat(ann.gift("ann", "bob")).startsWith("ann"));
-		as("bob", (bob) -> assertThat(bob.gift("ann", "bob")).startsWith("bob"));
-	}
-
-	@Test
-	void anIdThatContinuesAnotherSharesNoResult() {
-		EntityApplications.local(Generators.class, FrequentTraveller.class)
-			.withBean(CacheManager.class, () -> this.caches)
-			.run((context) -> {
-				ClusterEntities entities = context.getBean(ClusterEntities.class);
-				String first = entities.get(Traveller.class, "ann").visa("lee-us");
-				assertThat(entities.get(Traveller.class, "ann-lee").visa("us")).isNotEqualTo(first);
-				Traveller unrelated = entities.get(Traveller.class, "bob");
-				assertThat(unrelated.visa("us")).isEqualTo(unrelated.visa("us"));
-			});
-	}
-
-	private void assertCachedUntilEvictionOf(String key, Supplier<String> read) {
-		String first = read.get();
-		assertThat(read.get()).isEqualTo(first);
-		assertFreshAfterEvictionOf(key, read);
-	}
-
-	private void assertFreshAfterEvictionOf(String key, Supplier<String> read) {
-		String first = read.get();
-		this.caches.getCache("trips").evict(key);
-		assertThat(read.get()).isNotEqualTo(first);
 	}
 
 	private static List<String> offersOf(Traveller traveller) {
-		return IntStream.range(0, 1200).mapToObj(traveller::offer).toList();
-	}
-
-	/** Runs an id in an application of its own. */
-	private void as(String id, Consumer<Traveller> calls) {
-		EntityApplications.local(Generators.class, FrequentTraveller.class)
-			.withBean(CacheManager.class, () -> new CompositeCacheManager(this.caches))
-			.run((context) -> calls.accept(context.getBean(ClusterEntities.class).get(Traveller.class, id)));
-	}
-
-	public record Month(String traveller, int number) {
+		return IntStream.range(0, 1600).mapToObj(traveller::offer).toList();
 	}
 
 	interface Traveller {
 
 		String offer(int flight);
 
-		String renew(int flight);
-
 		void withdraw(int flight);
-
-		String route(String targetCity);
-
-		String miles(Month month);
-
-		String status();
-
-		String visa(String country);
-
-		String gift(String from, String to);
-
-		String[] card();
-
-		CompletableFuture<String> seat();
-
-		CompletableFuture<String> meal();
 
 	}
 
 	@ClusterEntity(Traveller.class)
-	@CacheConfig(cacheNames = "trips")
 	static class FrequentTraveller implements Traveller, EntityLifecycle {
 
-		public Month joined;
-
 		public String id;
+
+		@Autowired
+		private Offers offers;
 
 		@Override
 		public void activate(EntityContext context) {
 			this.id = context.id();
-			this.joined = new Month(this.id, 1);
 		}
 
 		@Override
-		@Cacheable(key = "target.joined.traveller", sync = true)
-		public String status() {
-			return compute();
-		}
-
-		@Override
-		@Cacheable(key = "#from + ':' + #to")
-		public String gift(String from, String to) {
-			return compute();
-		}
-
-		@Override
-		@Cacheable(keyGenerator = "byArguments")
 		public String offer(int flight) {
-			return compute();
+			return this.offers.find(this.id, flight);
 		}
 
 		@Override
-		@CachePut(keyGenerator = "byArguments")
-		public String renew(int flight) {
-			return compute();
-		}
-
-		@Override
-		@CacheEvict(keyGenerator = "byArguments")
 		public void withdraw(int flight) {
-		}
-
-		@Override
-		@Cacheable(key = "#targetCity")
-		public String route(String targetCity) {
-			return compute();
-		}
-
-		@Override
-		@Cacheable(key = "#month.traveller + ':' + #month.number")
-		public String miles(Month month) {
-			return compute();
-		}
-
-		@Override
-		@Cacheable(keyGenerator = "byEncodedId", sync = true)
-		public String[] card() {
-			return new String[] { compute() };
-		}
-
-		@Override
-		@Cacheable(keyGenerator = "byEncodedId")
-		public CompletableFuture<String> seat() {
-			return CompletableFuture.completedFuture(compute());
-		}
-
-		@Override
-		@Cacheable(keyGenerator = "byEncodedId", sync = true)
-		public CompletableFuture<String> meal() {
-			return CompletableFuture.completedFuture(compute());
-		}
-
-		@Override
-		@Cacheable(key = "target.id + '-' + #country")
-		public String visa(String country) {
-			return compute();
-		}
-
-		private String compute() {
-			return this.id + UUID.randomUUID();
+			this.offers.withdraw(this.id, flight);
 		}
 
 	}
 
-	@EnableCaching
-	static class Generators {
+	static class Offers {
 
-		@Bean
-		KeyGenerator byArguments() {
-			return (target, method, arguments) -> Arrays.toString(arguments);
+		@Cacheable("offers")
+		String find(String traveller, int flight) {
+			return traveller + " " + UUID.randomUUID();
 		}
 
+		@CacheEvict("offers")
+		void withdraw(String traveller, int flight) {
+		}
+
+	}
+
+	@ClusterEntity(Traveller.class)
+	static class WithoutTheId extends FrequentTraveller {
+
+		@Override
+		@Cacheable("offers")
+		public String offer(int flight) {
+			return "offer";
+		}
+
+	}
+
+	@ClusterEntity(Traveller.class)
+	static class WithTheId extends FrequentTraveller {
+
+		@Override
+		@Cacheable(cacheNames = "offers", key = "target.id + '/' + #flight")
+		public String offer(int flight) {
+			return "offer";
+		}
+
+	}
+
+	@ClusterEntity(Traveller.class)
+	static class Putting extends FrequentTraveller {
+
+		@Override
+		@CachePut("offers")
+		public String offer(int flight) {
+			return "offer";
+		}
+
+	}
+
+	@ClusterEntity(Traveller.class)
+	static class Evicting extends FrequentTraveller {
+
+		@Override
+		@CacheEvict("offers")
+		public void withdraw(int flight) {
+		}
+
+	}
+
+	@ClusterEntity(Traveller.class)
+	static class Combining extends FrequentTraveller {
+
+		@Override
+		@Caching(evict = @CacheEvict("offers"))
+		public void withdraw(int flight) {
+		}
+
+	}
+
+	@ClusterEntity(Traveller.class)
+	static class WithJCache extends FrequentTraveller {
+
+		@Override
+		@CacheResult
+		public String offer(int flight) {
+			return "offer";
+		}
+
+	}
+
+	@ClusterEntity(Traveller.class)
+	static class RemovingWithJCache extends FrequentTraveller {
+
+		@Override
+		@CacheRemoveAll(cacheName = "offers")
+		public void withdraw(int flight) {
+		}
+
+	}
+
+	@ClusterEntity(Traveller.class)
+	static class WithAnAnnotationOfItsOwn extends FrequentTraveller {
+
+		@Override
+		@Remembered
+		public String offer(int flight) {
+			return "offer";
+		}
+
+	}
+
+	@Cacheable("offers")
+	@Retention(RetentionPolicy.RUNTIME)
+	@interface Remembered {
+
+	}
+
+	@Cacheable("offers")
+	@ClusterEntity(Traveller.class)
+	static class WithAnAnnotatedClass extends FrequentTraveller {
+
+	}
+
+	interface CachedTraveller extends Traveller {
+
+		@Override
+		@Cacheable("offers")
+		String offer(int flight);
+
+	}
+
+	@ClusterEntity(CachedTraveller.class)
+	static class WithAnAnnotatedInterface extends FrequentTraveller implements CachedTraveller {
+
+	}
+
+	@EnableCaching
+	static class Caches {
+
 		@Bean
-		KeyGenerator byEncodedId() {
-			return (target, method, arguments) -> ((FrequentTraveller) target).id.toUpperCase(Locale.ROOT) + "."
-					+ method.getName();
+		CacheManager cacheManager() {
+			return new ConcurrentMapCacheManager();
 		}
 
 	}

@@ -50,6 +50,10 @@ import org.springframework.stereotype.Component;
  * other calls. It fails too if the class has {@code @Async}, or has {@code @Scheduled}
  * without {@link #ids}.
  * <p>
+ * A caching annotation of Spring or JCache on the class, its methods or its interfaces
+ * fails the start too, because all ids would share the cache. Keep the value in a field,
+ * or cache it in another bean whose method takes the id.
+ * <p>
  * A member runs up to 16 types of entities, and fails to start with more. Combine some
  * types, or spread them with {@link #role}.
  * <h2>Rollbacks</h2>
@@ -83,25 +87,6 @@ import org.springframework.stereotype.Component;
  * {@link IllegalStateException}. For {@code activate} and a {@code Mono}, retry at the
  * caller of the entity. For a timer, set it in {@code activate}, and let the
  * {@link #deadlines} return the id until the task has succeeded.
- * <h2>Caches</h2>
- * <p>
- * All ids share each cache of a {@code @Cacheable} method, so its key must contain the
- * id:
- * <ul>
- * <li>A key is used as it is if it is the id, if it has the id as its first variable
- * part, or if it takes the id unchanged from the {@code EntityContext} or from a field
- * with only the id. Follow the id with a separator that no id contains.</li>
- * <li>If a key cannot contain the id, as with {@code key = "#year"}, Cluster Boot logs a
- * warning, and adds the class and the id to the key. It does so also in the entity's own
- * {@code @CachePut} and {@code @CacheEvict}. An eviction by another id, or through a
- * {@code CacheManager}, misses that entry. Put the id into the key, or move a result that
- * all ids share to another bean.</li>
- * <li>If a key may contain the id in another way, such as a hash, Cluster Boot logs a
- * warning, and does not cache the result. The same holds if the key lacks the id while
- * another bean has a {@code @CachePut} or a {@code @CacheEvict} for single keys of the
- * same cache. With the id added, an eviction by other code would miss the entry. Begin
- * the key with the id, in each bean.</li>
- * </ul>
  * <h2>Security</h2>
  * <p>
  * A check that needs a user, such as {@code @PreAuthorize("hasRole('ADMIN')")}, fails the

@@ -80,12 +80,9 @@ record CustomerSteps(List<ApplicationContext> replicas, World world, Deviations 
 			this.deviations.expect("quote by " + key, situation, quote.get(), this.world.quote(name, 0));
 			int loads = this.world.loadsOf("quotes").get();
 			this.deviations.expect("quote by " + key, situation, quote.get(), this.world.quote(name, 0));
-			// An id in an argument may be a coincidence, so its result need not be cached
-			if (key != Key.ID_IN_ARGUMENT) {
-				this.deviations.expect("further loads of a quote by " + key, situation,
-						this.world.loadsOf("quotes").get() - loads, 0);
-			}
-			if (key.hasId()) {
+			this.deviations.expect("further loads of a quote by " + key, situation,
+					this.world.loadsOf("quotes").get() - loads, 0);
+			if (key != Key.DEFAULT) {
 				this.world.discounts.put(name, 10);
 				cache(any.among(this.replicas), "quotes").evict(name + "/0");
 				this.deviations.expect("evicted quote by " + key, situation, quote.get(), this.world.quote(name, 0));
@@ -101,17 +98,11 @@ record CustomerSteps(List<ApplicationContext> replicas, World world, Deviations 
 	/** How the cache key of a quote is built. */
 	enum Key {
 
-		DEFAULT, PARAMETER, GENERATOR, ID_IN_GENERATOR, ID_IN_EXPRESSION, ID_IN_ARGUMENT;
-
-		boolean hasId() {
-			return this == ID_IN_GENERATOR || this == ID_IN_EXPRESSION || this == ID_IN_ARGUMENT;
-		}
+		DEFAULT, ID_IN_GENERATOR, ID_IN_EXPRESSION, ID_IN_ARGUMENT;
 
 		String quote(Customer customer, String id, int article) {
 			return switch (this) {
 				case DEFAULT -> customer.quote(article);
-				case PARAMETER -> customer.quoteByParameter(article);
-				case GENERATOR -> customer.quoteByMethod(article);
 				case ID_IN_GENERATOR -> customer.quoteByCustomer(article);
 				case ID_IN_EXPRESSION -> customer.quoteById(article);
 				case ID_IN_ARGUMENT -> customer.quoteByQuery(new Query(id, article));

@@ -1,7 +1,6 @@
 package io.clusterboot.spring.autoconfigure.guest;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -29,17 +28,12 @@ import org.springframework.transaction.support.TransactionTemplate;
  * basket that only the passivation stores, and cached quotes.
  */
 @Import({ Customers.PlainCustomer.class, Customers.TemplateCustomer.class, Customers.OpenBasket.class,
-		Customers.Bank.class, Customers.BasketStore.class })
+		Customers.Bank.class, Customers.Quotes.class, Customers.BasketStore.class })
 class Customers {
 
 	@Bean
-	KeyGenerator byMethod() {
-		return (target, method, args) -> method.getName() + Arrays.toString(args);
-	}
-
-	@Bean
 	KeyGenerator byCustomer() {
-		return (target, method, args) -> ((ActiveCustomer) target).getId() + "/" + args[0];
+		return (target, method, args) -> args[0] + "/" + args[1];
 	}
 
 	/** What begins a transaction. */
@@ -76,10 +70,6 @@ class Customers {
 
 		String quote(int article);
 
-		String quoteByParameter(int targetArticle);
-
-		String quoteByMethod(int article);
-
 		String quoteByCustomer(int article);
 
 		String quoteById(int article);
@@ -111,11 +101,10 @@ class Customers {
 
 		private String id;
 
-		private Account account;
+		@Autowired
+		private Quotes quotes;
 
-		public String getId() {
-			return this.id;
-		}
+		private Account account;
 
 		TransactionTemplate template() {
 			return this.bank.template();
@@ -187,40 +176,23 @@ class Customers {
 		}
 
 		@Override
-		@Cacheable("quotes")
 		public String quote(int article) {
-			this.world.loadsOf("quotes").incrementAndGet();
-			return this.world.quote(this.id, article);
+			return this.quotes.of(this.id, article);
 		}
 
 		@Override
-		@Cacheable(cacheNames = "quotes", key = "'article ' + #targetArticle")
-		public String quoteByParameter(int targetArticle) {
-			return quote(targetArticle);
-		}
-
-		@Override
-		@Cacheable(cacheNames = "quotes", keyGenerator = "byMethod")
-		public String quoteByMethod(int article) {
-			return quote(article);
-		}
-
-		@Override
-		@Cacheable(cacheNames = "quotes", keyGenerator = "byCustomer")
 		public String quoteByCustomer(int article) {
-			return quote(article);
+			return this.quotes.byGenerator(this.id, article);
 		}
 
 		@Override
-		@Cacheable(cacheNames = "quotes", key = "target.id + '/' + #article")
 		public String quoteById(int article) {
-			return quote(article);
+			return this.quotes.byExpression(this.id, article);
 		}
 
 		@Override
-		@Cacheable(cacheNames = "quotes", key = "#query.customer + '/' + #query.article")
 		public String quoteByQuery(Query query) {
-			return quote(query.article());
+			return this.quotes.byQuery(query);
 		}
 
 	}
@@ -307,6 +279,35 @@ class Customers {
 			this.items.add(item);
 			this.store.unsaved.add(item);
 			return this.items;
+		}
+
+	}
+
+	/** The bean in which the customers cache. */
+	static class Quotes {
+
+		@Autowired
+		private World world;
+
+		@Cacheable("quotes")
+		String of(String customer, int article) {
+			this.world.loadsOf("quotes").incrementAndGet();
+			return this.world.quote(customer, article);
+		}
+
+		@Cacheable(cacheNames = "quotes", keyGenerator = "byCustomer")
+		String byGenerator(String customer, int article) {
+			return of(customer, article);
+		}
+
+		@Cacheable(cacheNames = "quotes", key = "#customer + '/' + #article")
+		String byExpression(String customer, int article) {
+			return of(customer, article);
+		}
+
+		@Cacheable(cacheNames = "quotes", key = "#query.customer + '/' + #query.article")
+		String byQuery(Query query) {
+			return of(query.customer(), query.article());
 		}
 
 	}

@@ -66,7 +66,6 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 			this.active.onActivate(this.target, context);
 		}
 		for (Object next = this.exposed; next instanceof Advised proxy; next = AopProxyUtils.getSingletonTarget(next)) {
-			this.type.addIdToCacheKeys(proxy, context.id());
 			if (!proxy.isFrozen() && AopProxyUtils.getSingletonTarget(proxy) == this.target) {
 				proxy.addAdvice(this);
 				this.advised = true;

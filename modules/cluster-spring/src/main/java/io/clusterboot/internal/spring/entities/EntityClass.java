@@ -1,21 +1,11 @@
 package io.clusterboot.internal.spring.entities;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
-import io.clusterboot.internal.spring.beans.WrappingAdvice;
-import org.aopalliance.aop.Advice;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.Advisor;
-import org.springframework.aop.PointcutAdvisor;
-import org.springframework.aop.framework.Advised;
-import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -23,8 +13,6 @@ import org.springframework.util.function.SingletonSupplier;
 final class EntityClass {
 
 	final SingletonSupplier<Boolean> wrapsTimers = SingletonSupplier.of(this::checkTimers);
-
-	private final Map<CacheInterceptor, EntityCaching> caching = new ConcurrentHashMap<>();
 
 	private final Notices notices;
 
@@ -55,19 +43,6 @@ final class EntityClass {
 
 	static boolean isPresent(String name) {
 		return ClassUtils.isPresent(name, EntityClass.class.getClassLoader());
-	}
-
-	void addIdToCacheKeys(Advised proxy, String id) {
-		for (Advisor advisor : proxy.getAdvisors()) {
-			WrappingAdvice wrapper = (advisor.getAdvice() instanceof WrappingAdvice advice) ? advice : null;
-			Advice interceptor = (wrapper != null) ? wrapper.interceptor() : advisor.getAdvice();
-			if (advisor instanceof PointcutAdvisor where && interceptor instanceof CacheInterceptor original) {
-				EntityCaching own = this.caching.computeIfAbsent(original,
-						(key) -> new EntityCaching(key, this.type, this.beans));
-				proxy.replaceAdvisor(advisor, new DefaultPointcutAdvisor(where.getPointcut(),
-						(wrapper != null) ? wrapper.around(own.forId(id)) : own.forId(id)));
-			}
-		}
 	}
 
 	/** Without an override, timers skip the interceptors, such as access checks. */

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -28,7 +29,10 @@ import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.convert.DurationStyle;
-import org.springframework.cache.annotation.CachingConfigurer;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.Caching;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotationUtils;
@@ -46,6 +50,11 @@ import org.springframework.util.ClassUtils;
  * @param annotation the annotation of that class
  */
 record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annotation) {
+
+	private static final Set<String> CACHING = Set.of(Cacheable.class.getName(), CachePut.class.getName(),
+			CacheEvict.class.getName(), Caching.class.getName(), "javax.cache.annotation.CacheResult",
+			"javax.cache.annotation.CachePut", "javax.cache.annotation.CacheRemove",
+			"javax.cache.annotation.CacheRemoveAll");
 
 	/**
 	 * Returns the interface of an entity, or else its class. Its name is that of the
@@ -88,7 +97,7 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 			throw invalid("does not implement " + type.getName(), "Name one of its interfaces in @ClusterEntity");
 		}
 		MailboxBypasses.check(this.beanClass, alwaysOn);
-		MailboxBypasses.annotationsOf(this.beanClass).forEach((found) -> checkRisk(found, beans));
+		Stream.of(this.beanClass, type).flatMap(MailboxBypasses::annotationsOf).forEach(this::checkAnnotation);
 		if (!beans.containsBeanDefinition(this.beanName)
 				|| !(definition(beans).isPrototype() || EntityGuard.SCOPE.equals(definition(beans).getScope()))
 				|| ScopedProxyUtils.isScopedTarget(this.beanName)) {
@@ -108,22 +117,19 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 		}
 	}
 
-	/** What can also give right results only causes a warning. */
-	private void checkRisk(MergedAnnotation<?> found, ConfigurableListableBeanFactory beans) {
+	private void checkAnnotation(MergedAnnotation<?> found) {
 		String name = found.getType().getName();
-		boolean cached = name.equals("javax.cache.annotation.CacheResult") && beans.containsBean("jCacheInterceptor");
-		if (cached && found.getSource() instanceof Method method && method.getParameterCount() == 0
-				&& found.hasDefaultValue("cacheKeyGenerator")
-				&& beans.getBeanNamesForType(CachingConfigurer.class, true, false).length == 0
-				&& !MergedAnnotations.from(method.getDeclaringClass())
-					.isPresent("javax.cache.annotation.CacheDefaults")) {
-			throw invalid("has @CacheResult on " + method.getName() + "(), whose key is the same for all ids",
-					"Use @Cacheable");
+		if (CACHING.contains(name)) {
+			throw invalid(
+					"has @" + found.getRoot().getType().getSimpleName()
+							+ ((found.getSource() instanceof Method method) ? " on " + method.getName() + "()" : "")
+							+ ", but all ids share a cache, so one id could get the value of another",
+					"Keep the value in a field, or move the annotation to a method of another bean that takes the id as an argument");
 		}
-		if (cached || name.equals("io.github.resilience4j.timelimiter.annotation.TimeLimiter")) {
-			Loggers.ENTITIES.warn("Risky annotation on an entity: @{} on {}. {}", found.getType().getSimpleName(),
-					found.getSource(), cached ? "Its key does not get the id. Use @Cacheable"
-							: "The work continues after the timeout, during the next call. Limit the time at the caller");
+		if (name.equals("io.github.resilience4j.timelimiter.annotation.TimeLimiter")) {
+			Loggers.ENTITIES.warn(
+					"Risky annotation on an entity: @TimeLimiter on {}. The work continues after the timeout, during the next call. Limit the time at the caller",
+					found.getSource());
 		}
 	}
 
