@@ -9,8 +9,9 @@ import java.util.stream.IntStream;
  * <p>
  * If the instance of a listed id ends, the id gets a new one after a pause:
  * <ul>
- * <li>After a failure of a scheduled method that repeats, the pause is 100 ms, so that
- * the schedule keeps its pace.</li>
+ * <li>After a failure of a scheduled method that repeats, the pause is 100 ms, and twice
+ * as long with each further failure in a row, up to 2 s. A slower schedule therefore
+ * keeps its pace.</li>
  * <li>After a failure of {@code activate}, a timer, a submitted task or a method with
  * only an {@code initialDelay}, it is 100 ms, and twice as long with each further
  * failure, up to 30 s. The doubling ends when an instance still works after 1 s.</li>

@@ -24,6 +24,12 @@ final class AlwaysOn {
 
 	private static final long LONGEST_PAUSE_MS = 30_000;
 
+	/**
+	 * A run may have done part of its work before it fails, and a slower schedule must
+	 * keep its times.
+	 */
+	private static final long LONGEST_AFTER_RUN_MS = 2000;
+
 	/** Keeps an entity that passivates itself at once from spinning. */
 	private static final long AFTER_PASSIVATION_MS = 1000;
 
@@ -161,9 +167,10 @@ final class AlwaysOn {
 	 */
 	void onFailed(ListedId listed, Chore work, Reply failure, long now) {
 		dequeue(listed);
-		// a schedule that repeats sets its own pace, as that of a job does
-		boolean paced = work instanceof ScheduledRun run && run.due != null;
-		listed.wakeAt = now + (paced ? FIRST_PAUSE_MS : nextPause(listed));
+		long longestMs = (work instanceof ScheduledRun run && run.rule().repeats()) ? LONGEST_AFTER_RUN_MS
+				: LONGEST_PAUSE_MS;
+		listed.pauseMs = (int) Math.min(longestMs, Math.max(FIRST_PAUSE_MS, 2L * listed.pauseMs));
+		listed.wakeAt = now + listed.pauseMs;
 		listed.failedRun = (work instanceof ScheduledRun) ? work : null;
 		listed.cause = EntityStatistics.causeOf(failure);
 		listed.failures++;
@@ -176,11 +183,6 @@ final class AlwaysOn {
 			// it has failed before its wake-up, and was taken from its queue
 			sleep(listed);
 		}
-	}
-
-	private static long nextPause(ListedId listed) {
-		listed.pauseMs = (int) Math.min(LONGEST_PAUSE_MS, Math.max(FIRST_PAUSE_MS, 2L * listed.pauseMs));
-		return listed.pauseMs;
 	}
 
 	/** The own work of an id has succeeded. */

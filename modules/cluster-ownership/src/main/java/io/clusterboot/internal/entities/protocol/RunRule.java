@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 import io.clusterboot.internal.jobs.schedule.CronPolicy;
+import io.clusterboot.internal.jobs.schedule.OncePolicy;
 import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,10 @@ public record RunRule(String method, SchedulePolicy policy, @Nullable Limit limi
 
 	boolean isCron() {
 		return this.policy instanceof CronPolicy;
+	}
+
+	boolean repeats() {
+		return !(this.policy instanceof OncePolicy);
 	}
 
 	/**

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -123,12 +125,17 @@ class RunSchedulerTests implements RunScheduler.Output {
 	}
 
 	@Test
-	void aScheduleKeepsItsPaceWhileItsRunsFail() {
+	void aScheduleBacksOffWhileItsRunsFailAndHasItsPaceAgainAfterASuccess() {
 		host("Outbox", 1, new RunRule("send", POLL, null));
-		for (int i = 0; i < 20; i++) {
-			endAll(REFUSED);
-			assertThat(nextRunIn()).isEqualTo(200);
-		}
+		assertThat(timesAfter(Collections.nCopies(8, REFUSED))).containsExactly(200L, 200L, 400L, 800L, 1600L, 2000L,
+				2000L, 2000L);
+		assertThat(timesAfter(Arrays.asList(null, REFUSED, null, REFUSED, REFUSED, null))).containsOnly(200L);
+	}
+
+	@Test
+	void aSlowScheduleKeepsItsPaceWhileItsRunsFail() {
+		host("Feed", 1, new RunRule("read", new IntervalPolicy(true, Duration.ofSeconds(2), Duration.ZERO), null));
+		assertThat(timesAfter(Collections.nCopies(20, REFUSED))).containsOnly(2000L);
 	}
 
 	@Test
@@ -194,9 +201,8 @@ class RunSchedulerTests implements RunScheduler.Output {
 				new RunRule("ping", busy, null), new RunRule("bill", DAILY, TWO));
 		List<String> begun = new ArrayList<>();
 		for (int i = 0; i < 40; i++) {
-			advance(2000);
 			endAll(REFUSED);
-			begun.addAll(advance(100));
+			begun.addAll(advance(2100));
 		}
 		assertThat(begun.subList(28, 36)).containsOnlyOnce("Tenant 0 bill")
 			.contains("Tenant 0 poll", "Tenant 0 push", "Tenant 0 ping");
@@ -271,6 +277,16 @@ class RunSchedulerTests implements RunScheduler.Output {
 		this.mailboxes.onList(type, new IdList(IntStream.range(0, ids).mapToObj(String::valueOf).toList()), this.now);
 		advance(0);
 		return type;
+	}
+
+	/** Ends one run after the other, and returns the ms until each next one. */
+	private List<Long> timesAfter(List<Reply> failures) {
+		List<Long> times = new ArrayList<>();
+		for (Reply failure : failures) {
+			endAll(failure);
+			times.add(nextRunIn());
+		}
+		return times;
 	}
 
 	/** Returns the ms until a run takes place. */
