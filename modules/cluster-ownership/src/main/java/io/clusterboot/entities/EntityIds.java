@@ -22,8 +22,11 @@ import java.util.stream.IntStream;
  * <p>
  * An id that has failed twice in a row is shown as failing. That ends when the scheduled
  * method that has failed succeeds, or, after any other failure, when an instance has
- * lasted 10 s. If the cause was a rollback without an exception, the line
- * {@code Entity discarded} is logged only at the level DEBUG.
+ * lasted 10 s.
+ * <p>
+ * A run of a method that repeats has not failed if it returns after a rollback, although
+ * its instance is replaced. For a timer, a task or a single run, that counts as a
+ * failure, with the line {@code Entity discarded} only at the level DEBUG.
  */
 @FunctionalInterface
 public interface EntityIds {

@@ -89,7 +89,7 @@ final class TurnRunner {
 		if (((EntityInstance) turn.instance()).entity() instanceof TrackedEntity entity && !entity.isSound()) {
 			Loggers.ENTITIES.debug("Entity discarded: {}, because of a rollback in {}",
 					Printable.of(turn.mailbox().toString()), turn);
-			return new Ended(new Reply.Failure("Rollback", "A transaction has rolled back"));
+			return new Ended(Reply.Failure.ROLLBACK);
 		}
 		return SOUND;
 	}

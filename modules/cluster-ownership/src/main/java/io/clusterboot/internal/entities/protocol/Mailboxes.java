@@ -418,16 +418,20 @@ public final class Mailboxes {
 
 	/**
 	 * Ends a turn.
-	 * @param failure why the instance must be discarded; null if it is sound
+	 * @param flaw why the instance must be discarded; null if it is sound
 	 */
-	public void onEnded(Turn turn, @Nullable Reply failure, long now) {
+	public void onEnded(Turn turn, @Nullable Reply flaw, long now) {
+		// a single run needs the pause of a failure, as each new instance repeats it
+		boolean hasSucceeded = Reply.Failure.ROLLBACK.equals(flaw) && turn.call() instanceof ScheduledRun ended
+				&& ended.rule().repeats();
+		Reply failure = hasSucceeded ? null : flaw;
 		Mailbox mailbox = turn.mailbox();
 		Shard shard = mailbox.shard;
 		switch (turn.kind()) {
 			case ACTIVATE -> onActivationEnded(turn, failure, now);
 			case CALL -> {
 				countBytes(mailbox, -turn.call().bytes());
-				if (failure != null) {
+				if (flaw != null) {
 					end(mailbox, Turn.Kind.DISCARD, now);
 				}
 				else if (mailbox.endsAfterCall) {

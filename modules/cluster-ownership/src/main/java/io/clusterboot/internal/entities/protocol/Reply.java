@@ -27,6 +27,9 @@ public sealed interface Reply {
 	 */
 	record Failure(String type, String message, Map<String, String> details) implements Reply {
 
+		/** The work has returned, but the fields may have a change that was undone. */
+		public static final Failure ROLLBACK = new Failure("Rollback", "A transaction has rolled back");
+
 		public Failure(String type, String message) {
 			this(type, message, Map.of());
 		}

@@ -139,6 +139,21 @@ class RunSchedulerTests implements RunScheduler.Output {
 	}
 
 	@Test
+	void aRunThatReturnsAfterARollbackGetsANewInstanceButHasNotFailed() {
+		HostedType type = host("Inbox", 1, new RunRule("read", POLL, null));
+		assertThat(timesAfter(Collections.nCopies(8, Reply.Failure.ROLLBACK))).containsOnly(200L);
+		assertThat(type.discards).isEqualTo(8);
+		assertThat(type.statistics().runs().failed()).isZero();
+		assertThat(type.statistics().listed().failing()).isZero();
+	}
+
+	@Test
+	void aSingleRunThatAlwaysCausesARollbackDoesNotSpin() {
+		host("Cache", 1, new RunRule("warm", new OncePolicy(Duration.ZERO), null));
+		assertThat(timesAfter(Collections.nCopies(3, Reply.Failure.ROLLBACK))).containsExactly(100L, 200L, 400L);
+	}
+
+	@Test
 	void aSingleRunThatAlwaysFailsIsRepeatedEverMoreRarely() {
 		host("Cache", 1, new RunRule("warm", new OncePolicy(Duration.ZERO), null));
 		for (long pause = 100; pause < 30_000; pause *= 2) {
