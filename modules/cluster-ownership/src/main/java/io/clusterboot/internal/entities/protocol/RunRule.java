@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunRule(String method, SchedulePolicy policy, @Nullable Limit limit) {
 
-	private static final Duration SHORTEST_ANNOUNCED = Duration.ofMinutes(1);
+	private static final Duration SHORTEST_RARE = Duration.ofMinutes(1);
 
 	boolean isCron() {
 		return this.policy instanceof CronPolicy;
@@ -33,8 +33,12 @@ public record RunRule(String method, SchedulePolicy policy, @Nullable Limit limi
 	 * run comes about as soon as another host could make up for one.
 	 */
 	boolean isAnnounced() {
-		// all hosts must come to the same result
-		return isCron() && this.policy.interval(Instant.EPOCH).compareTo(SHORTEST_ANNOUNCED) >= 0;
+		return isCron() && !isFrequent();
+	}
+
+	/** Whether it is due more than once a minute. All hosts come to the same result. */
+	boolean isFrequent() {
+		return this.policy.interval(Instant.EPOCH).compareTo(SHORTEST_RARE) < 0;
 	}
 
 	/** Returns what identifies it on all hosts. */

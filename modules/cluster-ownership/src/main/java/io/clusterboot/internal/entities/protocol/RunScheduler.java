@@ -65,8 +65,8 @@ public final class RunScheduler {
 		this.output = output;
 		for (RunRule rule : rules) {
 			RunLane lane = lanes.apply(rule);
-			this.schedules.add(new Schedule(this.schedules.size(), rule, rule.isAnnounced(), lane, lane.newQueue(),
-					lane.newQueue(), new LinkedHashSet<>()));
+			this.schedules.add(new Schedule(this.schedules.size(), rule, rule.isAnnounced(), lane, lane.newShare(rule),
+					new LinkedHashSet<>()));
 		}
 	}
 
@@ -438,13 +438,13 @@ public final class RunScheduler {
 	}
 
 	/**
-	 * A rule at this host, with its lane and its two queues there.
+	 * A rule at this host, with its lane and its share of it.
 	 *
 	 * @param isAnnounced see {@link RunRule#isAnnounced}
 	 * @param unconfirmed the runs that wait for the other hosts
 	 */
-	record Schedule(int index, RunRule rule, boolean isAnnounced, RunLane lane, Set<ScheduledRun> sound,
-			Set<ScheduledRun> failing, Set<ScheduledRun> unconfirmed) {
+	record Schedule(int index, RunRule rule, boolean isAnnounced, RunLane lane, RunLane.Share share,
+			Set<ScheduledRun> unconfirmed) {
 	}
 
 	/** The clock of a scheduler. */

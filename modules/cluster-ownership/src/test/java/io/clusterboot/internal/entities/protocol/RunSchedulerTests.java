@@ -23,6 +23,7 @@ import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
 import io.clusterboot.internal.time.Timings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -187,6 +188,33 @@ class RunSchedulerTests implements RunScheduler.Output {
 			assertThat(this.running).hasSizeLessThanOrEqualTo(2);
 		}
 		assertThat(billed).hasSize(97);
+	}
+
+	@Test
+	void longRunsOfSeveralTypesLeaveAPlaceForAFrequentSchedule() {
+		RunRule.Limit four = new RunRule.Limit("pool", 4);
+		host("Outbox", 1, new RunRule("send", POLL, four));
+		host("Report", 10, new RunRule("write", DAILY, four));
+		host("Tenant", 10, new RunRule("bill", DAILY, four));
+		endAll(null);
+		assertThat(advance(60_000)).hasSize(4).contains("Outbox 0 send");
+		for (int i = 0; i < 5; i++) {
+			Turn send = this.running.stream().filter((run) -> run.mailbox().type().equals("Outbox")).findAny().get();
+			assertThat(end(send, null)).isEmpty();
+			assertThat(advance(200)).containsExactly("Outbox 0 send");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, 4", "1, 3", "2, 2", "5, 2" })
+	void onlyFrequentSchedulesKeepPlacesAndAtMostHalfOfThem(int frequent, int nightlyRuns) {
+		RunRule.Limit four = new RunRule.Limit("pool", 4);
+		SchedulePolicy later = new IntervalPolicy(false, Duration.ofSeconds(59), Duration.ofDays(1));
+		IntStream.range(0, frequent).forEach((i) -> host("Outbox" + i, 1, new RunRule("send", later, four)));
+		host("Feed", 1,
+				new RunRule("read", new IntervalPolicy(false, Duration.ofMinutes(1), Duration.ofDays(1)), four));
+		host("Tenant", 10, new RunRule("bill", DAILY, four));
+		assertThat(advance(60_000)).hasSize(nightlyRuns);
 	}
 
 	@Test
