@@ -29,6 +29,7 @@ import io.clusterboot.internal.spring.membership.MembershipTerminationHandler;
 import io.clusterboot.internal.spring.membership.ReadinessGate;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.membership.StandbyProperty;
+import io.clusterboot.internal.spring.membership.VirtualThreadTasks;
 import io.clusterboot.internal.spring.membership.WorkTimeout;
 import io.clusterboot.internal.spring.membership.address.IsolationWarnings;
 import io.clusterboot.internal.spring.membership.address.LocalMachine;
@@ -46,22 +47,26 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnThreading;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that makes the application a member
@@ -159,8 +164,7 @@ public final class ClusterAutoConfiguration {
 		Optional<OwnershipServices> ownership = localBean(beans, "clusterOwnershipServices", OwnershipServices.class);
 		Optional<EntityNode> entities = localBean(beans, "clusterEntityNode", EntityNode.class);
 		return new StageLifecycle(shutdown, ShutdownStage.SAVING, transport.end()).precededBy((callback) -> {
-			Runnable next = afterPassivations(entities, new ApplicationExecutors(beans, times.shutdownTaskWait()),
-					callback);
+			Runnable next = afterPassivations(entities, new ApplicationExecutors(beans), callback);
 			return () -> {
 				ownership.ifPresent((services) -> services.failWaitingAttempts(times.shutdownLockWait()));
 				next.run();
@@ -180,20 +184,25 @@ public final class ClusterAutoConfiguration {
 
 	/** Running tasks end first, as they may still use entities, locks and topics. */
 	@Bean
-	StageLifecycle clusterEntityLifecycle(ClusterHolder node, ClusterSettings settings, ShutdownSequence shutdown,
-			ClusterTransportLifecycle transport, ClusterShutdownProperties times,
-			ConfigurableListableBeanFactory beans) {
+	StageLifecycle clusterEntityLifecycle(ShutdownSequence shutdown, ClusterTransportLifecycle transport,
+			ConfigurableListableBeanFactory beans, Environment environment) {
+		boolean quartzAwaited = Binder.get(environment)
+			.bind("spring.quartz.wait-for-jobs-to-complete-on-shutdown", Boolean.class)
+			.orElseGet(() -> false);
 		Optional<EntityNode> entities = localBean(beans, "clusterEntityNode", EntityNode.class);
 		return new StageLifecycle(shutdown, ShutdownStage.ENTITIES, transport.end(),
 				() -> entities.ifPresent(EntityNode::start))
 			.precededBy((callback) -> {
-				ClusterUse use = new ClusterUse(beans, node.cluster(), settings);
-				ApplicationExecutors executors = new ApplicationExecutors(beans, times.shutdownTaskWait());
-				if (times.shutdownTaskWait() != null || use.isOpenToTasks()) {
-					executors.awaitTasks(shutdown.workTimeout(), use.hasTopics());
-				}
+				ApplicationExecutors executors = new ApplicationExecutors(beans);
+				executors.awaitTasks(shutdown.workTimeout(), quartzAwaited);
 				return afterPassivations(entities, executors, callback);
 			});
+	}
+
+	@Bean
+	@ConditionalOnThreading(Threading.VIRTUAL)
+	static BeanDefinitionRegistryPostProcessor clusterVirtualThreadTasksRegistrar(Environment environment) {
+		return (registry) -> VirtualThreadTasks.register(registry, environment);
 	}
 
 	/** Does not depend on the cluster, because listeners are created early. */
@@ -222,8 +231,7 @@ public final class ClusterAutoConfiguration {
 		times.check();
 		Binder binder = Binder.get(context.getEnvironment());
 		return new ShutdownSequence(node.cluster(), node.services(), settings.shutdownTimeout(),
-				WorkTimeout.of(times.shutdownWorkTimeout(), (name) -> binder.bind(name, Duration.class).orElse(null),
-						context.getBeanFactory()));
+				WorkTimeout.of(times.shutdownWorkTimeout(), (name) -> binder.bind(name, Duration.class).orElse(null)));
 	}
 
 	/** Each application creates it, also with lazy initialization. */

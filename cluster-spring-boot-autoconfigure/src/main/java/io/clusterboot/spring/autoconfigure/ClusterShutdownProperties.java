@@ -16,27 +16,23 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * without leaving, which looks like a crash to the other members.
  * @param shutdownWorkTimeout Time that running jobs, tasks and holders of locks get at a
  * shutdown. By default the longest of 'spring.lifecycle.timeout-per-shutdown-phase' and
- * the 'await-termination-period' of each executor and scheduler, and at least 1s.
+ * the 'await-termination-period' of 'spring.task.execution' and 'spring.task.scheduling', and at least 1s.
  * @param shutdownLockWait Time after which an attempt that already waits for a lock at a
  * shutdown fails. It counts from the start of the attempt, or from the end of this
  * member's last work under that lock.
- * @param shutdownTaskWait Time for which a stopping node waits for the tasks of a thread
- * pool for which Spring does not wait. By default 5s, which the node skips for some idle
- * workers and pools with 'shutdownNow'. If you set it, it applies to all of them.
  * @param saveEntitiesEarly Whether a stopping member passivates its entities before it
  * waits for running tasks. Otherwise they keep their fields until the tasks have ended,
  * and are not saved if the process is killed meanwhile.
  */
 @ConfigurationProperties("clusterboot")
 public record ClusterShutdownProperties(@Nullable Duration leaveTimeout, @Nullable Duration shutdownWorkTimeout,
-		@DefaultValue("5s") Duration shutdownLockWait, @Nullable Duration shutdownTaskWait,
+		@DefaultValue("5s") Duration shutdownLockWait,
 		@DefaultValue("true") boolean saveEntitiesEarly) {
 
 	void check() {
 		check("leave-timeout", this.leaveTimeout, 1);
 		check("shutdown-work-timeout", this.shutdownWorkTimeout, 24);
 		check("shutdown-lock-wait", this.shutdownLockWait, 24);
-		check("shutdown-task-wait", this.shutdownTaskWait, 24);
 	}
 
 	private static void check(String name, @Nullable Duration time, int maxHours) {

@@ -36,6 +36,7 @@ import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quartz.Job;
 import org.quartz.JobBuilder;
@@ -154,12 +155,13 @@ class GoodGuestTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void workForWhichSpringWaitsCanStillLockAndPublish(boolean quartz) {
+	@CsvSource({ "false, false, 500", "true, false, 500", "true, true, 6000" })
+	void workForWhichSpringWaitsCanStillLockAndPublish(boolean quartz, boolean declared, long millis) {
 		CompletableFuture<Void> closing = new CompletableFuture<>();
 		CompletableFuture<Void> began = new CompletableFuture<>();
 		this.application.withBean(Importer.class)
 			.withUserConfiguration(Listener.class, Workers.class)
+			.withPropertyValues("spring.quartz.wait-for-jobs-to-complete-on-shutdown=" + declared)
 			.withBean(Signal.class, () -> new Signal(closing))
 			.run((context) -> {
 				ClusterLocks locks = context.getBean(ClusterLocks.class);
@@ -168,7 +170,7 @@ class GoodGuestTests {
 					began.complete(null);
 					// For longer than the node takes to end its locks and topics
 					closing.thenRunAsync(() -> {
-					}, CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS)).join();
+					}, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS)).join();
 					try (ClusterLock lock = locks.acquire("import", Patience.LIMIT)) {
 						context.publishEvent(new Imported());
 						return null;

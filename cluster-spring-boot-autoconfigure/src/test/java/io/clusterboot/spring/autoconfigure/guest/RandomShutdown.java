@@ -33,7 +33,9 @@ import org.springframework.boot.task.SimpleAsyncTaskExecutorBuilder;
 import org.springframework.boot.task.ThreadPoolTaskExecutorBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
 import static io.clusterboot.spring.autoconfigure.guest.RandomProgram.awaitValue;
 import static io.clusterboot.spring.autoconfigure.guest.RandomProgram.cache;
@@ -195,9 +197,37 @@ final class RandomShutdown {
 					.awaitTerminationPeriod(Duration.ofMinutes(1))
 					.build();
 				case THREAD_FOR_EACH_TASK ->
-					new SimpleAsyncTaskExecutorBuilder().taskTerminationTimeout(Duration.ofMinutes(1)).build();
+					new SimpleAsyncTaskExecutorBuilder().taskTerminationTimeout(Duration.ofMinutes(1))
+						.configure(new ClosedInAPhase());
 				case PLAIN, PLAIN_WITH_SHUTDOWN_NOW -> Executors.newCachedThreadPool();
 			};
+		}
+
+	}
+
+	/**
+	 * Spring waits for its tasks after the store has stopped, and before the node leaves.
+	 */
+	@SuppressWarnings("serial")
+	private static final class ClosedInAPhase extends SimpleAsyncTaskExecutor implements SmartLifecycle {
+
+		@Override
+		public void start() {
+		}
+
+		@Override
+		public void stop() {
+			close();
+		}
+
+		@Override
+		public boolean isRunning() {
+			return isActive();
+		}
+
+		@Override
+		public int getPhase() {
+			return 50;
 		}
 
 	}

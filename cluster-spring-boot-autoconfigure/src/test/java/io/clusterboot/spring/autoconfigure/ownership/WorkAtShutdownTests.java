@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.scheduling.TaskScheduler;
-import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,8 +39,7 @@ class WorkAtShutdownTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "leave-timeout, 2h", "shutdown-work-timeout, -1s", "shutdown-lock-wait, 2d",
-			"shutdown-task-wait, -1s" })
+	@CsvSource({ "leave-timeout, 2h", "shutdown-work-timeout, -1s", "shutdown-lock-wait, 2d" })
 	void aTimeOutOfRangeNamesItsProperty(String name, String value) {
 		GuardedApplication.runner()
 			.withPropertyValues("clusterboot." + name + "=" + value)
@@ -51,16 +50,16 @@ class WorkAtShutdownTests {
 	}
 
 	@Test
-	void followsASchedulerThatIsConfiguredInCode() {
-		ThreadPoolTaskScheduler pool = new ThreadPoolTaskScheduler();
-		pool.setAwaitTerminationSeconds(90);
-		SimpleAsyncTaskScheduler threads = new SimpleAsyncTaskScheduler();
-		threads.setTaskTerminationTimeout(90_000);
-		for (TaskScheduler scheduler : List.of(pool, threads)) {
-			GuardedApplication.runner()
-				.withBean("reports", TaskScheduler.class, () -> scheduler)
-				.run((context) -> assertThat(context.getBean(ShutdownSequence.class).workTimeout()).hasSeconds(90));
-		}
+	void aSchedulerThatIsConfiguredInCodeNeedsTheTimeout() {
+		ApplicationContextRunner application = GuardedApplication.runner()
+			.withBean("reports", TaskScheduler.class, () -> {
+				ThreadPoolTaskScheduler pool = new ThreadPoolTaskScheduler();
+				pool.setAwaitTerminationSeconds(90);
+				return pool;
+			});
+		application.run((context) -> assertThat(context.getBean(ShutdownSequence.class).workTimeout()).hasSeconds(30));
+		application.withPropertyValues("clusterboot.shutdown-work-timeout=90s")
+			.run((context) -> assertThat(context.getBean(ShutdownSequence.class).workTimeout()).hasSeconds(90));
 	}
 
 	@Test

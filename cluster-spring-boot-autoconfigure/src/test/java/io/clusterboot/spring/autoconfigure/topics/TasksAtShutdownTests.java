@@ -4,11 +4,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.Cluster;
@@ -24,11 +26,13 @@ import io.clusterboot.topics.Topic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -60,32 +64,35 @@ class TasksAtShutdownTests {
 
 	@Test
 	@Tag("slow")
-	void taskThatDoesNotEndGetsItsTimeOnceAndClearsNoCache() {
+	@ExtendWith(OutputCaptureExtension.class)
+	void taskThatDoesNotEndIsReportedAndClearsNoCache(CapturedOutput output) {
 		startSubscriber();
 		ThreadPoolTaskExecutor pool = awaited(new ThreadPoolTaskExecutor(), Duration.ofMillis(1500));
 		SimpleAsyncTaskExecutor threads = awaited(new SimpleAsyncTaskExecutor(), Duration.ofMillis(1500));
-		AnnotationConfigApplicationContext leaving = start(Map.of("pool", pool, "threads", threads));
+		AnnotationConfigApplicationContext leaving = start(Map.of("pool", pool, "threads", threads),
+				"clusterboot.shutdown-work-timeout=1s");
 		run(threads, this.released::join);
 		run(pool, this.released::join);
 		assertThat(CompletableFuture.runAsync(leaving::close)).succeedsWithin(LIMIT);
-		assertThat(pool).extracting("awaitTerminationMillis").isEqualTo(1000L);
-		assertThat(threads).extracting("activeThreads").isEqualTo(Set.of());
+		assertThat(output).contains("No longer waiting for the tasks of 'pool': they have not ended within 1000 ms");
+		assertThat(pool).extracting("awaitTerminationMillis").isEqualTo(1500L);
 		assertThat(this.notices).hasValue(0);
 	}
 
 	@Test
-	void executorThatIsNotMeantToFinishItsTasksGetsNoTime() {
+	void executorWithoutTasksGetsNoTime() {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
-		RootBeanDefinition mailer = new RootBeanDefinition(ExecutorService.class, Executors::newCachedThreadPool);
-		mailer.setDestroyMethodName("shutdownNow");
-		beans.registerBeanDefinition("mailer", mailer);
-		run(beans.getBean(Executor.class), this.released::join);
+		ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
+		Future<?> later = timer.schedule(this.released::join, 1, TimeUnit.HOURS);
+		beans.registerSingleton("timer", timer);
+		await().atMost(Patience.LIMIT).until(() -> ((ThreadPoolExecutor) timer).getActiveCount() == 0);
 		Thread stopping = new Thread(() -> new ApplicationExecutors(beans).awaitTasks(LIMIT, false));
 		stopping.start();
 		while (stopping.isAlive()) {
 			assertThat(stopping.getState()).isNotEqualTo(Thread.State.TIMED_WAITING);
 		}
-		beans.destroySingletons();
+		assertThat(later).isNotDone();
+		timer.shutdownNow();
 	}
 
 	@Test
@@ -125,9 +132,9 @@ class TasksAtShutdownTests {
 		lateWritesOf(member).onFirstNotice(this.notices::incrementAndGet);
 	}
 
-	private AnnotationConfigApplicationContext start(Map<String, Executor> executors) {
+	private AnnotationConfigApplicationContext start(Map<String, Executor> executors, String... properties) {
 		AnnotationConfigApplicationContext member = new AnnotationConfigApplicationContext();
-		TestPropertyValues.of("clusterboot.host=127.0.0.1", "clusterboot.port=0").applyTo(member);
+		TestPropertyValues.of("clusterboot.host=127.0.0.1", "clusterboot.port=0").and(properties).applyTo(member);
 		if (!this.members.isEmpty()) {
 			TestPropertyValues
 				.of("clusterboot.seed-nodes=" + this.members.getLast().getBean(Cluster.class).self().address())

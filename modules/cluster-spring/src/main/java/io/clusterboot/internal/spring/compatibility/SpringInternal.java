@@ -60,19 +60,6 @@ public enum SpringInternal {
 	CHANNEL_EXECUTOR("A subscriber with a role", "org.springframework.integration.channel.AbstractExecutorChannel",
 			"executor", Executor.class),
 
-	POOL_TERMINATION("The wait for running work at a stop",
-			"org.springframework.scheduling.concurrent.ExecutorConfigurationSupport", "awaitTerminationMillis",
-			long.class),
-
-	THREAD_TERMINATION("The wait for running work at a stop", "org.springframework.core.task.SimpleAsyncTaskExecutor",
-			"taskTerminationTimeout", long.class),
-
-	ACTIVE_THREADS("The wait for running work at a stop", "org.springframework.core.task.SimpleAsyncTaskExecutor",
-			"activeThreads", Collection.class),
-
-	QUARTZ_WAITS("The wait for running work at a stop", "org.springframework.scheduling.quartz.SchedulerFactoryBean",
-			"waitForJobsToCompleteOnShutdown", boolean.class),
-
 	KEY_ELEMENTS("The eviction of one key with several parameters", "org.springframework.cache.interceptor.SimpleKey",
 			"params", Object[].class),
 

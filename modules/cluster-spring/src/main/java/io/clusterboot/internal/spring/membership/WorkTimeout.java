@@ -13,8 +13,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * The time that running work gets when its application stops, with or without a cluster:
- * {@code clusterboot.shutdown-work-timeout}, or else the longest time that Spring gives
- * any task.
+ * {@code clusterboot.shutdown-work-timeout}, or else the longest time that the properties
+ * of Spring Boot give any task.
  */
 public final class WorkTimeout {
 
@@ -27,13 +27,12 @@ public final class WorkTimeout {
 	}
 
 	/**
-	 * Returns the time. Executors may be configured in code, and so count only at the
-	 * stop.
+	 * Returns the time.
 	 * @param configured the time that the application has chosen, if any
 	 * @param properties returns the value of a property, if it is set
 	 */
-	public static Supplier<Duration> of(@Nullable Duration configured, Function<String, @Nullable Duration> properties,
-			ConfigurableListableBeanFactory beans) {
+	public static Supplier<Duration> of(@Nullable Duration configured,
+			Function<String, @Nullable Duration> properties) {
 		if (configured != null) {
 			return () -> longest(configured, SHORTEST);
 		}
@@ -44,7 +43,13 @@ public final class WorkTimeout {
 						Duration.ZERO),
 				Objects.requireNonNullElse(properties.apply("spring.task.execution.shutdown.await-termination-period"),
 						Duration.ZERO));
-		return () -> longest(ofProperties, Duration.ofMillis(new ApplicationExecutors(beans).longestTerminationMs()));
+		return () -> ofProperties;
+	}
+
+	/** Returns the same time, which no bean changes. */
+	public static Supplier<Duration> of(@Nullable Duration configured, Function<String, @Nullable Duration> properties,
+			ConfigurableListableBeanFactory beans) {
+		return of(configured, properties);
 	}
 
 	private static Duration longest(Duration... times) {

@@ -115,17 +115,6 @@ public final class ClusterUse {
 			.map((bean) -> "the bean '" + bean + "' may use it");
 	}
 
-	/** Returns whether a running task may take a lock, call an entity or publish. */
-	public boolean isOpenToTasks() {
-		return hasTopics() || findUser().isPresent() || hostsEntities() || hasShedLockJobs()
-				|| any(OwnershipServices.class, (services) -> services.locks().attempts() > 0);
-	}
-
-	/** Returns whether it has topics, which includes events and shared caches. */
-	public boolean hasTopics() {
-		return topics().findAny().isPresent();
-	}
-
 	private boolean hostsEntities() {
 		return any(HostedEntities.class, (hosted) -> true);
 	}

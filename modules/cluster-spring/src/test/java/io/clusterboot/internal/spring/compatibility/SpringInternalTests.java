@@ -38,12 +38,8 @@ class SpringInternalTests {
 				"org.springframework.context.support.DefaultLifecycleProcessor.getLifecycleBeans()",
 				"org.springframework.integration.channel.AbstractExecutorChannel.executor",
 				"org.springframework.integration.endpoint.AbstractPollingEndpoint.adviceChain",
-				"org.springframework.scheduling.concurrent.ExecutorConfigurationSupport.awaitTerminationMillis",
 				"org.springframework.scheduling.config.ScheduledTaskRegistrar.oneTimeTasks",
-				"org.springframework.scheduling.quartz.SchedulerFactoryBean.waitForJobsToCompleteOnShutdown",
-				"org.springframework.scheduling.support.CronTrigger.zoneId",
-				"org.springframework.core.task.SimpleAsyncTaskExecutor.activeThreads",
-				"org.springframework.core.task.SimpleAsyncTaskExecutor.taskTerminationTimeout");
+				"org.springframework.scheduling.support.CronTrigger.zoneId");
 	}
 
 	@ParameterizedTest
