@@ -16,18 +16,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * without leaving, which looks like a crash to the other members.
  * @param shutdownWorkTimeout Time that running jobs, tasks and holders of locks get at a
  * shutdown. By default the longest of 'spring.lifecycle.timeout-per-shutdown-phase' and
- * the 'await-termination-period' of 'spring.task.execution' and 'spring.task.scheduling', and at least 1s.
+ * the 'await-termination-period' of 'spring.task.execution' and 'spring.task.scheduling',
+ * and at least 1s.
  * @param shutdownLockWait Time after which an attempt that already waits for a lock at a
  * shutdown fails. It counts from the start of the attempt, or from the end of this
  * member's last work under that lock.
- * @param saveEntitiesEarly Whether a stopping member passivates its entities before it
- * waits for running tasks. Otherwise they keep their fields until the tasks have ended,
- * and are not saved if the process is killed meanwhile.
  */
 @ConfigurationProperties("clusterboot")
 public record ClusterShutdownProperties(@Nullable Duration leaveTimeout, @Nullable Duration shutdownWorkTimeout,
-		@DefaultValue("5s") Duration shutdownLockWait,
-		@DefaultValue("true") boolean saveEntitiesEarly) {
+		@DefaultValue("5s") Duration shutdownLockWait) {
 
 	void check() {
 		check("leave-timeout", this.leaveTimeout, 1);
