@@ -104,7 +104,8 @@ public final class ClusterAutoConfiguration {
 				registry.getIfAvailable());
 		context.addApplicationListener(new StandbyProperty(cluster,
 				() -> Binder.get(context.getEnvironment()).bind("clusterboot.standby", Boolean.class).orElse(false)));
-		cluster.onTerminated(new MembershipTerminationHandler(settings.onRemoved(), cluster::close, context, exit()));
+		cluster.onTerminated(new MembershipTerminationHandler(settings.onRemoved(), cluster::close, context,
+				ApplicationLaunch.exitOf(context)));
 		return new ClusterHolder(cluster);
 	}
 
@@ -118,12 +119,6 @@ public final class ClusterAutoConfiguration {
 	@ConditionalOnMissingBean
 	ClusterHolder clusterHolderOfApplication(Cluster cluster) {
 		return new ClusterHolder(cluster);
-	}
-
-	/** A test or a servlet container does not end with the application. */
-	private static IntConsumer exit() {
-		return (ApplicationLaunch.current() == ApplicationLaunch.MAIN) ? System::exit : (code) -> {
-		};
 	}
 
 	/**
@@ -261,7 +256,7 @@ public final class ClusterAutoConfiguration {
 			transport.events().start();
 			ClusterRuntime.of(node.cluster()).ifPresent(ClusterRuntime::join);
 			seedName.ifPresent((watch) -> {
-				IntConsumer exit = exit();
+				IntConsumer exit = ApplicationLaunch.exitOf(context);
 				watch.start(context, () -> MembershipTerminationHandler.close(context, exit));
 			});
 		});

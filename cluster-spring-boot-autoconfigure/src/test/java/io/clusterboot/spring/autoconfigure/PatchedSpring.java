@@ -40,10 +40,6 @@ final class PatchedSpring implements InvocationInterceptor {
 			Map.entry("org.springframework.cache.caffeine.CaffeineCacheManager",
 					List.of("dynamic", "createCaffeineCache")));
 
-	private static final List<String> CLASSES = List.of(
-
-			"org/springframework/boot/web/servlet/support/SpringBootServletInitializer");
-
 	private static final ClassLoader LOADER = new RenamingLoader();
 
 	@Override
@@ -81,18 +77,6 @@ final class PatchedSpring implements InvocationInterceptor {
 		}
 
 		@Override
-		public URL findResource(String name) {
-			String original = name;
-			for (String type : CLASSES) {
-				if (name.startsWith(type)) {
-					return null;
-				}
-				original = original.replace(renamed(type), type);
-			}
-			return super.findResource(original);
-		}
-
-		@Override
 		protected Class<?> findClass(String name) throws ClassNotFoundException {
 			if (!name.startsWith("org.springframework.")) {
 				return super.findClass(name);
@@ -112,9 +96,6 @@ final class PatchedSpring implements InvocationInterceptor {
 		}
 
 		private static String patch(String className, String content) {
-			for (String type : CLASSES) {
-				content = content.replace(type, renamed(type));
-			}
 			for (Map.Entry<String, List<String>> members : MEMBERS.entrySet()) {
 				if (className.startsWith(members.getKey())) {
 					for (String member : members.getValue()) {

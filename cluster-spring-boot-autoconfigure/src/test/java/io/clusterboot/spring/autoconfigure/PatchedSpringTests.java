@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -14,7 +13,6 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.compatibility.SpringInternal;
-import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.spring.ClusterTasks;
 import io.clusterboot.spring.ClusterWide;
@@ -163,26 +161,6 @@ class PatchedSpringTests {
 				await().atMost(TIMEOUT).until(() -> prices(reader).get(key) == null);
 			}));
 		assertThat(warnings.lines).singleElement().asString().contains("several parameters", "SimpleKey.params");
-	}
-
-	@Test
-	void aWarStillDoesNotOwnItsProcess() {
-		Warnings warnings = new Warnings();
-		assertThat(outsideOfJUnit(ApplicationLaunch::current)).succeedsWithin(TIMEOUT)
-			.isEqualTo(ApplicationLaunch.MAIN);
-		assertThat(warnings.lines).isEmpty();
-		assertThat(outsideOfJUnit(PatchedSpringTests::onStartup)).succeedsWithin(TIMEOUT)
-			.isEqualTo(ApplicationLaunch.CONTAINER);
-		assertThat(warnings.lines).singleElement().asString().contains("WAR", "SpringBootServletInitializer");
-	}
-
-	/** Has the name of the method that a servlet container calls. */
-	private static ApplicationLaunch onStartup() {
-		return ApplicationLaunch.current();
-	}
-
-	private static CompletableFuture<ApplicationLaunch> outsideOfJUnit(Supplier<ApplicationLaunch> launch) {
-		return CompletableFuture.supplyAsync(launch, (task) -> new Thread(task).start());
 	}
 
 	private void assertStartFails(Class<?> bean, String feature, String member) {

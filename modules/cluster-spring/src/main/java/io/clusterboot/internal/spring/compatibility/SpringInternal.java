@@ -28,10 +28,9 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The methods and fields of Spring that are used although they are not public, and the
- * classes that are looked for on the stack. Each is resolved on its first use, so a
- * missing one affects only its feature. That feature fails, unless it has a safe way
- * without it and asks {@link #isPresentOrWarn()}.
+ * The methods and fields of Spring that are used although they are not public. Each is
+ * resolved on its first use, so a missing one affects only its feature. That feature
+ * fails, unless it has a safe way without it and asks {@link #isPresentOrWarn()}.
  */
 @SuppressWarnings("ImmutableEnumChecker") // only the result of the lookup is kept
 public enum SpringInternal {
@@ -73,36 +72,20 @@ public enum SpringInternal {
 			"dynamic", boolean.class),
 
 	CAFFEINE_CACHE("The report of unused caches", "org.springframework.cache.caffeine.CaffeineCacheManager",
-			"createCaffeineCache()", Cache.class, String.class),
-
-	SERVLET_INITIALIZER("Telling a WAR from a process of its own",
-			"org.springframework.boot.web.servlet.support.SpringBootServletInitializer");
+			"createCaffeineCache()", Cache.class, String.class);
 
 	private final String feature;
 
-	private final String className;
-
 	private final String member;
 
-	/** A method, a field, or the path of a class file. */
+	/** A method or a field. */
 	private final SingletonSupplier<Optional<Object>> resolved;
 
 	private final AtomicBoolean warned = new AtomicBoolean();
 
-	/** Creates a class. It is not loaded, as it may need a library that is absent. */
-	SpringInternal(String feature, String className) {
-		this.feature = feature;
-		this.className = className;
-		this.member = className;
-		String file = ClassUtils.convertClassNameToResourcePath(className) + ClassUtils.CLASS_FILE_SUFFIX;
-		this.resolved = SingletonSupplier
-			.of(() -> Optional.ofNullable(SpringInternal.class.getResource("/" + file)).map((found) -> file));
-	}
-
 	/** Creates a field, or a method if the name ends with parentheses. */
 	SpringInternal(String feature, String className, String name, Class<?> type, Class<?>... parameters) {
 		this.feature = feature;
-		this.className = className;
 		this.member = className + "." + name;
 		this.resolved = SingletonSupplier.of(() -> Optional.ofNullable(find(className, name, type, parameters)));
 	}
@@ -149,10 +132,6 @@ public enum SpringInternal {
 				: ReflectionUtils.invokeMethod((Method) member, target, arguments);
 	}
 
-	public boolean isClassOf(StackWalker.StackFrame frame) {
-		return frame.getClassName().equals(this.className);
-	}
-
 	private Object resolve() {
 		return this.resolved.obtain().orElseThrow(() -> new IllegalStateException(describeAbsence()));
 	}
@@ -180,9 +159,6 @@ public enum SpringInternal {
 				}
 				else if (found instanceof Field field) {
 					hints.reflection().registerField(field);
-				}
-				else if (found instanceof String file) {
-					hints.resources().registerPattern(file);
 				}
 			}
 		}

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
@@ -48,8 +49,6 @@ public final class NameWatch
 
 	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-	private final boolean ownsProcess = ApplicationLaunch.current() == ApplicationLaunch.MAIN;
-
 	private final Cluster cluster;
 
 	private final NodeServices node;
@@ -62,7 +61,9 @@ public final class NameWatch
 
 	private final Cluster.@Nullable Subscription subscription;
 
-	private @Nullable ApplicationContext context;
+	private @Nullable ConfigurableApplicationContext context;
+
+	private @Nullable IntConsumer exit;
 
 	/** Null until the application has started, and after a refusal. */
 	private volatile @Nullable NameAdmission admission;
@@ -78,7 +79,8 @@ public final class NameWatch
 
 	@Override
 	public void setApplicationContext(ApplicationContext context) {
-		this.context = context;
+		this.context = (ConfigurableApplicationContext) context;
+		this.exit = ApplicationLaunch.exitOf(this.context);
 	}
 
 	/** All tasks are known, and no runner has been called. */
@@ -164,12 +166,7 @@ public final class NameWatch
 	private void closeApplication(NameConflictException refusal) {
 		this.admission = null;
 		Loggers.MEMBERSHIP.error("Closing the application. {}", refusal.getMessage());
-		MembershipTerminationHandler.close((ConfigurableApplicationContext) Objects.requireNonNull(this.context),
-				(code) -> {
-					if (this.ownsProcess) {
-						System.exit(code);
-					}
-				});
+		MembershipTerminationHandler.close(Objects.requireNonNull(this.context), Objects.requireNonNull(this.exit));
 	}
 
 	static String applicationOf(Member member, ClusterState state) {

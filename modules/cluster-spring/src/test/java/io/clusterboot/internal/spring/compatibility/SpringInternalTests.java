@@ -26,7 +26,6 @@ class SpringInternalTests {
 	@Test
 	void theseInternalsRemain() {
 		assertThat(Stream.of(SpringInternal.values()).map(SpringInternal::toString)).containsExactlyInAnyOrder(
-				"org.springframework.boot.web.servlet.support.SpringBootServletInitializer",
 				"org.springframework.cache.caffeine.CaffeineCacheManager.createCaffeineCache()",
 				"org.springframework.cache.caffeine.CaffeineCacheManager.dynamic",
 				"org.springframework.cache.concurrent.ConcurrentMapCacheManager.dynamic",
@@ -49,7 +48,7 @@ class SpringInternalTests {
 	}
 
 	@Test
-	void aNativeImageKeepsMethodsFieldsAndClassFiles() {
+	void aNativeImageKeepsMethodsAndFields() {
 		RuntimeHints hints = new RuntimeHints();
 		AotServices.factories()
 			.load(RuntimeHintsRegistrar.class)
@@ -58,9 +57,7 @@ class SpringInternalTests {
 			.forEach((registrar) -> registrar.registerHints(hints, getClass().getClassLoader()));
 		assertThat(hints).matches(RuntimeHintsPredicates.reflection().onFieldAccess(SimpleKey.class, "params"))
 			.matches(RuntimeHintsPredicates.reflection()
-				.onMethodInvocation(DefaultLifecycleProcessor.class, "getLifecycleBeans"))
-			.matches(RuntimeHintsPredicates.resource()
-				.forResource("org/springframework/boot/web/servlet/support/SpringBootServletInitializer.class"));
+				.onMethodInvocation(DefaultLifecycleProcessor.class, "getLifecycleBeans"));
 	}
 
 }
