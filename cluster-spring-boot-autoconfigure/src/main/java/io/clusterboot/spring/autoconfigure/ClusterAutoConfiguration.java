@@ -25,6 +25,7 @@ import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.internal.spring.membership.ContextEnd;
+import io.clusterboot.internal.spring.membership.KeepAlive;
 import io.clusterboot.internal.spring.membership.MembershipTerminationHandler;
 import io.clusterboot.internal.spring.membership.ReadinessGate;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
@@ -144,12 +145,13 @@ public final class ClusterAutoConfiguration {
 		ContextEnd end = new ContextEnd(context);
 		ClusterEventPublisher events = new ClusterEventPublisher(node.cluster(), context);
 		ClusterUse use = new ClusterUse(context.getBeanFactory(), node.cluster(), settings);
+		KeepAlive keepAlive = new KeepAlive(use::reasonToRun, ApplicationLaunch.isKeptAlive(context));
 		if (node.cluster() instanceof ClusterRuntime runtime) {
-			return new ClusterTransportLifecycle(runtime::bind, runtime::close, events, end, use::reasonToRun);
+			return new ClusterTransportLifecycle(runtime::bind, runtime::close, events, end, keepAlive);
 		}
 		return new ClusterTransportLifecycle(() -> {
 		}, () -> {
-		}, events, end, use::reasonToRun);
+		}, events, end, keepAlive);
 	}
 
 	/** What must not wait for running tasks. */

@@ -13,12 +13,15 @@ import io.clusterboot.spring.ClusterWide;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -31,18 +34,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests which programs without a web server keep running when main has returned. */
 @Tag("slow")
 @Tag("patient")
+@ExtendWith(OutputCaptureExtension.class)
 class KeepAliveContractTests {
-
-	private static final String BATCH = "spring.main.keep-alive=false";
 
 	@RegisterExtension
 	final Members members = new Members();
 
 	@ParameterizedTest
-	@ValueSource(classes = { Watcher.class, Reader.class, WithProvider.class, WithOptional.class, WithLazyField.class,
-			WithFactoryMethod.class })
-	void aBeanThatListensOrInjectsKeepsItRunning(Class<?> bean) {
+	@ValueSource(classes = { Watcher.class, Reader.class })
+	void aBeanThatListensKeepsItRunning(Class<?> bean, CapturedOutput output) {
 		assertThat(keepsRunning(() -> start(bean))).isTrue();
+		this.members.close();
+		assertThat(output).contains("The cluster keeps the JVM alive").doesNotContain("spring.main.keep-alive");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { WithProvider.class, WithOptional.class, WithLazyField.class, WithFactoryMethod.class })
+	void aProgramThatOnlyInjectsABeanEnds(Class<?> bean) {
+		assertThat(keepsRunning(() -> start(bean))).isFalse();
 	}
 
 	@Test
@@ -54,8 +63,10 @@ class KeepAliveContractTests {
 	}
 
 	@Test
-	void aPublisherKeepsRunning() {
-		assertThat(keepsRunning(() -> start(Unrelated.class).publishEvent(new Measured()))).isTrue();
+	void aPublisherEndsAndItsLastLineNamesTheProperty(CapturedOutput output) {
+		assertThat(keepsRunning(() -> start(Unrelated.class).publishEvent(new Measured()))).isFalse();
+		this.members.close();
+		assertThat(output.getAll().lines()).last().asString().contains("spring.main.keep-alive=true");
 	}
 
 	@Test
@@ -74,13 +85,17 @@ class KeepAliveContractTests {
 	}
 
 	@Test
-	void aBatchProgramThatPublishesEndsWithTheProperty() {
-		assertThat(keepsRunning(() -> start(WithProvider.class, BATCH).publishEvent(new Measured()))).isFalse();
+	void aPublisherKeepsRunningWithTheProperty(CapturedOutput output) {
+		assertThat(
+				keepsRunning(() -> start(Unrelated.class, "spring.main.keep-alive=true").publishEvent(new Measured())))
+			.isTrue();
+		this.members.close();
+		assertThat(output).doesNotContain("spring.main.keep-alive");
 	}
 
 	@Test
 	void aListenerKeepsRunningDespiteTheProperty() {
-		assertThat(keepsRunning(() -> start(Reader.class, BATCH))).isTrue();
+		assertThat(keepsRunning(() -> start(Reader.class, "spring.main.keep-alive=false"))).isTrue();
 	}
 
 	private Cluster.Subscription subscribe() {

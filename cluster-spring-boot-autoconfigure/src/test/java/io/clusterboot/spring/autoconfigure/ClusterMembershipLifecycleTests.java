@@ -15,6 +15,7 @@ import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
 import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.internal.spring.membership.ContextEnd;
+import io.clusterboot.internal.spring.membership.KeepAlive;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.testsupport.Patience;
@@ -177,10 +178,10 @@ class ClusterMembershipLifecycleTests {
 			CompletableFuture<Thread> deciding = new CompletableFuture<>();
 			ClusterTransportLifecycle lifecycle = new ClusterTransportLifecycle(() -> {
 			}, () -> {
-			}, events(), this.end, () -> {
+			}, events(), this.end, new KeepAlive(() -> {
 				deciding.complete(Thread.currentThread());
 				return use;
-			});
+			}, false));
 			new Thread(lifecycle::start).start();
 			Thread thread = deciding.get(Patience.SECONDS, TimeUnit.SECONDS);
 			await().atMost(Patience.LIMIT)
@@ -195,7 +196,7 @@ class ClusterMembershipLifecycleTests {
 		ClusterTransportLifecycle lifecycle = new ClusterTransportLifecycle(() -> {
 		}, () -> {
 			throw new IllegalStateException("stuck");
-		}, events(), this.end, Optional::empty);
+		}, events(), this.end, new KeepAlive(Optional::empty, false));
 		lifecycle.start();
 		CountDownLatch done = new CountDownLatch(1);
 		try {
@@ -217,7 +218,7 @@ class ClusterMembershipLifecycleTests {
 
 	private ClusterTransportLifecycle transport() {
 		return new ClusterTransportLifecycle(() -> this.steps.add("bind"), () -> this.steps.add("close"), events(),
-				this.end, () -> Optional.of("it has a job"));
+				this.end, new KeepAlive(() -> Optional.of("it has a job"), false));
 	}
 
 	private StageLifecycle membership(Duration timeout) {

@@ -113,20 +113,19 @@ class GoodGuestTests {
 	}
 
 	@Test
-	void onlyAnApplicationThatUsesTheClusterHasAReasonToRun() {
+	void onlyAnApplicationThatTheClusterCanCallHasAReasonToRun() {
 		assertReason(this.application, null);
 		assertReason(this.application.withPropertyValues("clusterboot.seed-nodes=127.0.0.1:1"), null);
 		assertReason(this.application.withPropertyValues("clusterboot.roles=worker"), "has a role");
 		assertReason(this.application.withUserConfiguration(Handler.class), "listens");
 		assertReason(this.application.withUserConfiguration(Reminders.class), "has jobs");
-		assertReason(this.application.withBean("importer", Importer.class), "'importer' uses it");
+		assertReason(this.application.withBean("importer", Importer.class), null);
 	}
 
 	@Test
-	void lessObviousUseIsAReasonToRun() {
-		assertReason(this.application.withUserConfiguration(Client.class).withBean("ticker", Ticker.class),
-				"'ticker' uses it");
-		assertReason(this.application.withBean("throttle", Throttle.class), "'throttle' uses it");
+	void aLibraryJobOrAPlainListenerIsAReasonToRunButAClientIsNot() {
+		assertReason(this.application.withUserConfiguration(Client.class).withBean("ticker", Ticker.class), null);
+		assertReason(this.application.withBean("throttle", Throttle.class), null);
 		assertReason(this.application.withUserConfiguration(ShedLocked.class), "has jobs");
 		assertReason(this.application.withBean(PlainWatcher.class), "listens");
 	}

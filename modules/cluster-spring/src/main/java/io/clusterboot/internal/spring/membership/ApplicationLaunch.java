@@ -66,6 +66,12 @@ public final class ApplicationLaunch {
 				|| loader.getClass().getName().startsWith("org.springframework.boot."));
 	}
 
+	/** Returns whether a web server or Spring Boot keeps the JVM alive. */
+	public static boolean isKeptAlive(ApplicationContext context) {
+		return hasServer(context) || hasServletContext(context)
+				|| context.getEnvironment().getProperty("spring.main.keep-alive", Boolean.class, false);
+	}
+
 	private static boolean hasServer(ApplicationContext context) {
 		return WEB_SERVER_PRESENT && context instanceof WebServerApplicationContext;
 	}

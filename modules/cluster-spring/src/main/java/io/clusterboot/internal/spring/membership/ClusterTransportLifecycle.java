@@ -1,10 +1,6 @@
 package io.clusterboot.internal.spring.membership;
 
-import java.util.Optional;
-import java.util.function.Supplier;
-
 import io.clusterboot.internal.feature.ShutdownStage;
-import io.clusterboot.internal.logging.Loggers;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -12,8 +8,7 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Listens for other members, from before the web server starts until the node has left.
- * During this time, a non-daemon thread keeps an application without a web server
- * running, if it uses the cluster.
+ * The thread of {@link KeepAlive} runs during this time.
  */
 public final class ClusterTransportLifecycle implements SmartLifecycle, DisposableBean {
 
@@ -28,16 +23,15 @@ public final class ClusterTransportLifecycle implements SmartLifecycle, Disposab
 
 	private final ContextEnd end;
 
-	private final Supplier<Optional<String>> use;
+	private final KeepAlive keepAlive;
 
-	private volatile @Nullable Thread keepAlive;
+	private volatile @Nullable Thread keeper;
 
 	private volatile boolean open;
 
-	/** Creates the lifecycle, with a source of the reason to keep running, if any. */
 	public ClusterTransportLifecycle(Runnable bind, Runnable close, ClusterEventPublisher events, ContextEnd end,
-			Supplier<Optional<String>> use) {
-		this.use = use;
+			KeepAlive keepAlive) {
+		this.keepAlive = keepAlive;
 		this.bind = bind;
 		this.close = close;
 		this.events = events;
@@ -57,17 +51,13 @@ public final class ClusterTransportLifecycle implements SmartLifecycle, Disposab
 		this.end.listen();
 		this.bind.run();
 		this.open = true;
-		Thread starter = Thread.currentThread();
-		Thread thread = new Thread(() -> keepAlive(starter), "cluster-keep-alive");
-		thread.setDaemon(false);
-		this.keepAlive = thread;
-		thread.start();
+		this.keeper = this.keepAlive.start();
 	}
 
 	@Override
 	public void stop() {
-		Thread thread = this.keepAlive;
-		this.keepAlive = null;
+		Thread thread = this.keeper;
+		this.keeper = null;
 		try {
 			if (this.end.isFinal()) {
 				destroy();
@@ -91,42 +81,13 @@ public final class ClusterTransportLifecycle implements SmartLifecycle, Disposab
 			finally {
 				this.events.stop();
 			}
+			this.keepAlive.onNodeClosed();
 		}
-	}
-
-	/** It decides when the main method has returned, as that may still subscribe. */
-	private void keepAlive(Thread starter) {
-		try {
-			starter.join();
-			Optional<String> reason = this.use.get();
-			if (reason.isPresent()) {
-				if (isLastThread()) {
-					Loggers.MEMBERSHIP.info("The cluster keeps the JVM alive until the context is closed, because {}",
-							reason.get());
-				}
-				Thread.sleep(Long.MAX_VALUE);
-			}
-			else if (isLastThread()) {
-				Loggers.MEMBERSHIP.info("The JVM ends, because no bean uses the cluster. "
-						+ "To keep it running, set spring.main.keep-alive=true");
-			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-	}
-
-	private static boolean isLastThread() {
-		return Thread.getAllStackTraces()
-			.keySet()
-			.stream()
-			.allMatch((other) -> other.isDaemon() || other == Thread.currentThread()
-					|| other.getName().equals("DestroyJavaVM"));
 	}
 
 	@Override
 	public boolean isRunning() {
-		return this.keepAlive != null;
+		return this.keeper != null;
 	}
 
 	/**

@@ -1,7 +1,8 @@
 /**
- * Tells whether an application uses any feature, which decides whether its process keeps
- * running.
+ * Tells whether the cluster can call into an application, which decides whether its
+ * process keeps running.
  */
 @NullMarked
 package io.clusterboot.internal.spring.usage;
 
+import org.jspecify.annotations.NullMarked;
