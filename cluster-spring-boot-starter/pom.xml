@@ -29,6 +29,18 @@
 			<artifactId>cluster-spring-boot-autoconfigure</artifactId>
 		</dependency>
 		<dependency>
+			<!-- Events and locks find a reactive transaction through it. -->
+			<groupId>io.micrometer</groupId>
+			<artifactId>context-propagation</artifactId>
+			<exclusions>
+				<!-- Annotations only, in versions that differ. -->
+				<exclusion>
+					<groupId>com.google.code.findbugs</groupId>
+					<artifactId>jsr305</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter</artifactId>
 		</dependency>

@@ -10,7 +10,7 @@
 	</parent>
 	<artifactId>kotlin-application</artifactId>
 	<name>Kotlin Application</name>
-	<description>An application with jobs and services in Kotlin, and the tracing agents under which KotlinAndAgentsIT starts it</description>
+	<description>An application with jobs, services and transactions in Kotlin, and the tracing agents under which KotlinAndAgentsIT starts it</description>
 
 	<properties>
 		<!-- The version of Spring Boot, whose imported bill of materials does not apply to plugins. -->
@@ -33,12 +33,20 @@
 			<artifactId>kotlinx-coroutines-reactor</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-tx</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-actuator</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-webmvc</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-webflux</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>tools.jackson.module</groupId>

@@ -9,7 +9,10 @@ import java.util.function.IntSupplier;
 
 import com.example.contract.Members;
 import io.clusterboot.spring.ClusterWide;
+import io.clusterboot.topics.TopicGapEvent;
 import io.micrometer.context.ContextRegistry;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,7 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
+import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
@@ -29,12 +34,14 @@ import org.springframework.context.event.EventListener;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalEventPublisher;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * An event follows its reactive transaction, and other reactive code works as without.
@@ -47,6 +54,13 @@ class ReactiveEventContractTests {
 
 	@RegisterExtension
 	final Members members = new Members();
+
+	@BeforeEach
+	@AfterEach
+	void resetReactor() {
+		Hooks.disableAutomaticContextPropagation();
+		ContextRegistry.getInstance().removeThreadLocalAccessor(TransactionContext.class);
+	}
 
 	@Test
 	void rollbackWithholdsItsOwnEventsAndNoOthers() {
@@ -80,12 +94,53 @@ class ReactiveEventContractTests {
 	}
 
 	@Test
-	void eventIsSentAtOnceIfTheHookIsOff() {
-		String off = "clusterboot.transactions.reactor-hook=false";
-		Shop receiver = this.members.start(Shop.class, off).getBean(Shop.class);
-		ApplicationContext sender = this.members.start(Shop.class, off);
+	void taskThatPublishesAfterTheEndOfItsTransactionSendsAtOnce() {
+		Shop receiver = this.members.start(Shop.class).getBean(Shop.class);
+		ApplicationContext sender = this.members.start(Shop.class);
+		CompletableFuture<Void> ended = new CompletableFuture<>();
+		rollBack(sender, Mono.fromRunnable(() -> Schedulers.boundedElastic().schedule(() -> {
+			ended.join();
+			sender.publishEvent(new Sold("late"));
+		})));
+		ended.complete(null);
+		Members.await(() -> receiver.sold.contains("late"));
+	}
+
+	@Test
+	void applicationThatClosesLeavesThePropagationToTheOthers() {
+		Shop receiver = this.members.start(Shop.class).getBean(Shop.class);
+		ApplicationContext sender = this.members.start(Shop.class);
+		this.members.start(Shop.class).close();
 		rollBack(sender, sell(sender, "attempted"));
-		Members.await(() -> receiver.sold.contains("attempted"));
+		sell(sender, "later").block();
+		Members.await(() -> receiver.sold.contains("later"));
+		assertThat(receiver.sold).containsExactly("later");
+	}
+
+	@Test
+	void pipelineThatIsAssembledBeforeTheStartIsRefusedUnlessItIsDeferred() {
+		Early early = this.members.start(Early.class).getBean(Early.class);
+		Shop receiver = this.members.start(Shop.class).getBean(Shop.class);
+		early.deferred.block();
+		Members.await(() -> receiver.sold.contains("deferred"));
+		int gaps = receiver.gaps.get();
+		assertThatIllegalStateException().isThrownBy(early.assembled::block).withMessageContaining("Mono.defer");
+		Members.await(() -> receiver.gaps.get() > gaps);
+		assertThat(receiver.sold).containsExactly("deferred");
+	}
+
+	@Test
+	void directCallOfACacheSeesItsTransactionOnceTheApplicationEnablesPropagation() {
+		ApplicationContext member = this.members.start(Catalog.class, "clusterboot.cache.names=items");
+		assertThat(Hooks.isAutomaticContextPropagationEnabled()).isFalse();
+		Hooks.enableAutomaticContextPropagation();
+		Cache items = member.getBean(CacheManager.class).getCache("items");
+		rollBack(member, Mono.fromRunnable(() -> {
+			items.put("own", 1);
+			CompletableFuture.runAsync(() -> items.get("unrelated", () -> 1)).join();
+		}));
+		assertThat(items.get("own")).isNull();
+		assertThat(items.get("unrelated")).isNotNull();
 	}
 
 	@ParameterizedTest
@@ -143,7 +198,6 @@ class ReactiveEventContractTests {
 			assertThat(readsOfAChain.getAsInt()).isEqualTo(without);
 		}
 		finally {
-			Hooks.disableAutomaticContextPropagation();
 			ContextRegistry.getInstance().removeThreadLocalAccessor("reads");
 		}
 	}
@@ -169,9 +223,30 @@ class ReactiveEventContractTests {
 
 		final List<String> sold = new CopyOnWriteArrayList<>();
 
+		final AtomicInteger gaps = new AtomicInteger();
+
+		@EventListener(TopicGapEvent.class)
+		void onGap() {
+			this.gaps.incrementAndGet();
+		}
+
 		@EventListener
 		void on(Sold event) {
 			this.sold.add(event.item());
+		}
+
+	}
+
+	@Import(Shop.class)
+	static class Early {
+
+		final Mono<Void> assembled;
+
+		final Mono<Void> deferred;
+
+		Early(ApplicationContext context) {
+			this.assembled = operator(context).transactional(sell(context, "assembled"));
+			this.deferred = Mono.defer(() -> operator(context).transactional(sell(context, "deferred")));
 		}
 
 	}

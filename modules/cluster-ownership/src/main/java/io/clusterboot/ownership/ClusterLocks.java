@@ -134,7 +134,8 @@ public interface ClusterLocks {
 	 * If you call this method or close the lock in a transaction that is not read-only,
 	 * the closed lock stays until that transaction ends. Meanwhile, a further call in the
 	 * transaction gets it without waiting. A reactive transaction is not found in a
-	 * coroutine, or with {@code clusterboot.transactions.reactor-hook=false}.
+	 * coroutine without Spring's {@code PropagationContextElement}, which a
+	 * {@code @Transactional} function gets automatically.
 	 * @param name the name, up to 255 characters
 	 * @param timeout how long to wait; {@link Duration#ZERO} to try only once
 	 * @return completes on a thread that may block, with the lock or with a

@@ -64,29 +64,32 @@ import org.springframework.context.ApplicationEvent;
  * transaction that has already ended, and the other members get a gap instead of the
  * events that it publishes.</li>
  * <li>In a reactive transaction that is read-only, a plain {@code publishEvent} sends at
- * once, unless {@code clusterboot.transactions.reactor-hook} is true.</li>
+ * once.</li>
  * <li>If a reactive transaction with the propagation {@code NESTED} rolls back and its
  * outer transaction commits, the events of both are sent, because Spring does not report
  * the nested rollback. Publish such events after the nested transaction has
  * succeeded.</li>
  * </ul>
- * <h2>The hook on Reactor</h2>
+ * <h2>Reactor and coroutines</h2>
  * <p>
- * So that a plain {@code publishEvent} can see a reactive transaction, a hook wraps the
- * operators of Reactor in the JVM, including those of libraries. It also lets a direct
- * {@code Cache.evict} wait for the transaction. Wrapped operators take more time and
- * stack, because Reactor cannot fuse them. The property
- * {@code clusterboot.transactions.reactor-hook} chooses the operators:
+ * A plain {@code publishEvent} sees a reactive transaction through Reactor's automatic
+ * context propagation. An application with a reactive transaction manager and a
+ * {@code @ClusterWide} type enables it for the JVM, and fails to start without
+ * {@code io.micrometer:context-propagation}.
+ * <p>
+ * A coroutine also needs Spring's {@code PropagationContextElement}, which a
+ * {@code @Transactional} function gets automatically. The code of these transactions may
+ * not see them:
  * <ul>
- * <li>If it is not set, none is wrapped, unless the application has a reactive
- * transaction manager, and has a {@code @ClusterWide} type or uses the bean
- * {@code ClusterLocks}. Then all are wrapped but those of long chains, as from
- * {@code then} or {@code concatWith} in a loop. A deep recursion overflows the stack
- * sooner.</li>
- * <li>With {@code false}, none is wrapped.</li>
- * <li>With {@code true}, all are wrapped. A chain of about 2,000 operators then overflows
- * the stack.</li>
+ * <li>That of a {@code TransactionalOperator}, if the application has
+ * {@code kotlinx-coroutines-reactor}.</li>
+ * <li>That of a {@code suspend} function that returns a {@code Flow}.</li>
+ * <li>That of a pipeline that was assembled before the propagation was enabled.</li>
  * </ul>
+ * <p>
+ * While such a transaction is open and not read-only, {@code publishEvent} throws an
+ * {@link IllegalStateException} in all code that sees no transaction. To publish an event
+ * that belongs to none, use a reactive transaction with the propagation {@code SUPPORTS}.
  * <h2>Content</h2>
  * <p>
  * If an event would arrive changed, {@code publishEvent} throws an

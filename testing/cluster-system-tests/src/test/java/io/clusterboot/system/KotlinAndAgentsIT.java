@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -53,6 +54,9 @@ class KotlinAndAgentsIT {
 	/** Datadog's agent probes a collector with empty lists of traces. */
 	private static final int PROBE_BYTES = 3;
 
+	/** One at its start, and one after each kind of suspension. */
+	private static final int EVENTS_OF_A_TRANSACTION = 5;
+
 	private static final Pattern LINE = Pattern.compile("(BEGIN|END) (\\S+) (\\S+)(?: (\\S+) (\\d+))?");
 
 	@BeforeEach
@@ -73,6 +77,41 @@ class KotlinAndAgentsIT {
 				"other exception: IllegalStateException: closed", "exception of a flow: IllegalStateException: closed",
 				"timeout: TIMEOUT", "cancelled call: true", "cancelled flow: true", "listener: [1, 2]",
 				"flow of a listener: [Cash]", "exception of a listener: IOException: offline");
+	}
+
+	@Test
+	void aCoroutineSendsNoEventOfATransactionThatRollsBack() {
+		ClusterProcess sender = new ClusterProcess("kotlin-sender", JAR, List.of());
+		ClusterProcess receiver = new ClusterProcess("kotlin-receiver", JAR, List.of());
+		try (Fleet fleet = new Fleet(List.of(sender, receiver))) {
+			fleet.nodes()
+				.forEach((node) -> node.withJvm("-Xmx256m")
+					.withSeeds(List.of(sender))
+					.withProperty("spring.profiles.active", "orders")
+					.withProperty("spring.main.web-application-type", "reactive"));
+			fleet.startAndAgree();
+			List<String> followed = List.of("controller", "launch", "runBlocking", "flow", "operator in a controller",
+					"flow operator with the element");
+			List<String> results = new ArrayList<>();
+			List<String> events = new ArrayList<>();
+			for (String name : followed) {
+				results.add(name + ": rolled back, done");
+				events.addAll(Collections.nCopies(EVENTS_OF_A_TRANSACTION, name));
+			}
+			results.addAll(List.of("operator: refused, refused", "flow operator: refused, refused",
+					"suspending flow: refused, refused", "unrelated to a function: done",
+					"unrelated to an operator: refused", "declared as unrelated: done", "lock is kept: true"));
+			events.addAll(List.of("unrelated", "declared", "last"));
+			Fleet.until(() -> Shop.send(sender, "POST", "/orders/greeting", "").statusCode() == 200
+					&& received(receiver).contains("greeting"), TIMEOUT, () -> "the receiver has subscribed");
+			assertThat(Shop.send(sender, "GET", "/orders", "").body().lines()).containsExactlyElementsOf(results);
+			Fleet.until(() -> received(receiver).contains("last"), TIMEOUT, () -> "the last event has arrived");
+			assertThat(received(receiver)).filteredOn((event) -> !event.equals("greeting")).isEqualTo(events);
+		}
+	}
+
+	private static List<String> received(ClusterProcess node) {
+		return Shop.send(node, "GET", "/orders/received", "").body().lines().toList();
 	}
 
 	@ParameterizedTest

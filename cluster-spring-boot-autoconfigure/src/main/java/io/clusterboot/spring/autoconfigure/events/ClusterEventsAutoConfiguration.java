@@ -7,22 +7,25 @@ import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.spring.events.ClusterWideAotProcessor;
 import io.clusterboot.internal.spring.events.ClusterWideEvents;
 import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
+import io.clusterboot.internal.spring.transactions.TransactionalCoroutines;
 import io.clusterboot.spring.ClusterWide;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
 
-import org.springframework.beans.factory.DisposableBean;
+import org.springframework.aop.Advisor;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.Environment;
+import org.springframework.context.annotation.Role;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link ClusterWide @ClusterWide}
@@ -34,6 +37,8 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean(Cluster.class)
 @ConditionalOnMissingBean(ClusterWideEvents.class)
 public final class ClusterEventsAutoConfiguration {
+
+	private static final String SPRING_TX = "org.springframework.transaction.ReactiveTransactionManager";
 
 	/** Static and without dependencies, as any bean can publish while it is created. */
 	@Bean
@@ -48,13 +53,19 @@ public final class ClusterEventsAutoConfiguration {
 		return new ClusterWideAotProcessor(context, packagesOf(context));
 	}
 
+	/** Direct calls of a cache need only Spring Boot's property for the propagation. */
 	@Bean
-	@ConditionalOnUse(properties = ReactiveTransactions.HOOK_PROPERTY, classes = "reactor.core.publisher.Hooks")
 	@Lazy(false)
-	static DisposableBean clusterReactorHook(Environment environment) {
-		boolean wanted = Binder.get(environment).bind(ReactiveTransactions.HOOK_PROPERTY, Boolean.class).orElse(false);
-		return wanted ? ReactiveTransactions.installHook()::run : () -> {
-		};
+	@ConditionalOnClass(name = { "reactor.core.publisher.Mono", "io.micrometer.context.ContextRegistry", SPRING_TX })
+	static InitializingBean clusterTransactionAccessor(ApplicationContext context) {
+		return () -> ReactiveTransactions.registerAccessor(context);
+	}
+
+	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	@ConditionalOnClass(name = { "kotlinx.coroutines.reactor.MonoKt", SPRING_TX })
+	static Advisor clusterTransactionalCoroutines(ApplicationContext context) {
+		return TransactionalCoroutines.advisor(context);
 	}
 
 	private static List<String> packagesOf(ApplicationContext context) {

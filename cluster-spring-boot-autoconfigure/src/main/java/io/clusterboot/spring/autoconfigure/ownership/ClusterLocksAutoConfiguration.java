@@ -15,7 +15,6 @@ import io.clusterboot.internal.stores.jdbc.SnapshotWarning;
 import io.clusterboot.ownership.ClusterLocks;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -50,7 +49,7 @@ public final class ClusterLocksAutoConfiguration {
 	@ConditionalOnClass(name = "reactor.core.publisher.Flux")
 	SmartInitializingSingleton clusterDeferredLocks(ConfigurableApplicationContext context) {
 		return () -> {
-			if (ReactiveTransactions.needHookByDefault(context)
+			if (ReactiveTransactions.arePossibleWith(context)
 					&& DeferredInjections.include(context.getBeanFactory(), ClusterLocks.class)) {
 				context.getBeansOfType(ClusterLocks.class);
 			}
@@ -78,9 +77,8 @@ public final class ClusterLocksAutoConfiguration {
 	 * only the lazy bean of the locks calls this method.
 	 */
 	static void findReactiveTransactions(ApplicationContext context) {
-		if (isTransactionAware(context) && ReactiveTransactions.needHookByDefault(context)) {
-			((DefaultSingletonBeanRegistry) context.getAutowireCapableBeanFactory())
-				.registerDisposableBean("clusterLocksReactorHook", ReactiveTransactions.installSparingHook()::run);
+		if (isTransactionAware(context)) {
+			ReactiveTransactions.propagate(context, "the bean ClusterLocks");
 		}
 	}
 

@@ -116,8 +116,7 @@ class ClusterWideEventsTests {
 	}
 
 	private static AnnotationConfigApplicationContext create(Class<?>... beans) {
-		AnnotationConfigApplicationContext context = EventNodes
-			.create(List.of("clusterboot.transactions.reactor-hook=true"), beans);
+		AnnotationConfigApplicationContext context = EventNodes.create(beans);
 		context.registerBean(TransactionalEventListenerFactory.class);
 		context.registerBean(ReactiveTransactions.class, ReactiveTransactions::new);
 		context.registerBean(ObservationRegistry.class, ClusterWideEventsTests::tracingRegistry);

@@ -309,7 +309,7 @@ class MembershipOnlyTests {
 		this.member.withSystemProperties(AbstractAotProcessor.AOT_PROCESSING + "=true")
 			.run((context) -> assertThat(context.getBeanDefinitionNames()).contains("clusterCacheManagerPostProcessor",
 					"clusterHibernatePostProcessor", "clusterWebSocketBridge", "clusterBucket4jCheck",
-					"clusterReactorHook", "clusterDefaultQuorumMode", "clusterWideAotProcessor"));
+					"clusterDefaultQuorumMode", "clusterWideAotProcessor"));
 	}
 
 	private static Class<?>[] autoConfigurations() {

@@ -32,6 +32,7 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.WebApplicationType;
@@ -450,7 +452,9 @@ class TransactionLocksTests {
 				ReactiveDatabase.class)
 			.web(WebApplicationType.NONE)
 			.run("--clusterboot.port=0")) {
-			assertThat(isReactorWrapped()).as("before the application has asked for its locks").isFalse();
+			assertThat(Hooks.isAutomaticContextPropagationEnabled())
+				.as("before the application has asked for its locks")
+				.isFalse();
 			DefaultClusterLocks locks = reactive.getBean(DefaultClusterLocks.class);
 			Mono<Boolean> free = Mono.delay(Duration.ZERO)
 				.flatMap((tick) -> Mono.fromFuture(
@@ -461,7 +465,6 @@ class TransactionLocksTests {
 				.block(Patience.LIMIT)).isFalse();
 			assertThat(isFree(locks, "a", Patience.LIMIT)).isTrue();
 		}
-		assertThat(isReactorWrapped()).as("for an application without reactive transactions").isFalse();
 	}
 
 	@Test
@@ -471,12 +474,14 @@ class TransactionLocksTests {
 			.web(WebApplicationType.NONE)
 			.run("--clusterboot.port=0")) {
 			assertThat(reactive.getBean(LazyLocks.class)).isNotNull();
-			assertThat(isReactorWrapped()).isTrue();
+			assertThat(Hooks.isAutomaticContextPropagationEnabled()).isTrue();
 		}
 	}
 
-	private static boolean isReactorWrapped() {
-		return !Mono.never().map(String::valueOf).getClass().getName().startsWith("reactor.core.publisher.MonoMap");
+	/** An application leaves it on for the others in its JVM. */
+	@BeforeEach
+	void disablePropagation() {
+		Hooks.disableAutomaticContextPropagation();
 	}
 
 	private long useAsync(String name) {

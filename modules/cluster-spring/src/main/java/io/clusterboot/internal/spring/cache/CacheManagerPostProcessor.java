@@ -93,7 +93,7 @@ public final class CacheManagerPostProcessor
 			TransactionObserver.observe(bean);
 		}
 		if (caches().hasNames()) {
-			ReactiveTransactions.observe(bean, caches().openTransactions());
+			ReactiveTransactions.observe(bean, caches().openTransactions(), beans().getBeanClassLoader());
 			CacheCall.observe(bean, beans());
 		}
 		if (bean instanceof Cache cache && caches().hasNames()) {

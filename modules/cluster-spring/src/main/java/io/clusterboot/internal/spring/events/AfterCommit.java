@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 
+import io.clusterboot.internal.spring.transactions.OpenTransactions;
 import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
 import io.clusterboot.internal.spring.transactions.Transaction;
 import io.clusterboot.internal.spring.transactions.Transaction.Outcome;
 import io.clusterboot.internal.spring.transactions.Transaction.Stage;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.UndeliveredException;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
 
@@ -22,25 +22,51 @@ final class AfterCommit {
 
 	private final DefaultTopic<?> topic;
 
-	private final @Nullable Runnable removeHook;
+	private final OpenTransactions unseen;
 
 	private final boolean warnsOfReactor;
 
 	/**
-	 * Installs the hook on Reactor, if the application needs it and has not decided.
+	 * Creates the step between a publisher and a topic.
 	 * @param late whether the operator that publishes the first event already exists
 	 */
-	AfterCommit(DefaultTopic<?> topic, ApplicationContext context, boolean late) {
+	AfterCommit(DefaultTopic<?> topic, OpenTransactions unseen, ApplicationContext context, boolean late) {
 		this.topic = topic;
-		boolean needsHook = ReactiveTransactions.needHookByDefault(context);
-		this.removeHook = needsHook ? ReactiveTransactions.installSparingHook() : null;
-		this.warnsOfReactor = needsHook && late;
+		this.unseen = unseen;
+		this.warnsOfReactor = late && ReactiveTransactions.arePossibleWith(context);
 	}
 
-	void close() {
-		if (this.removeHook != null) {
-			this.removeHook.run();
+	/**
+	 * Refuses an event that may belong to a transaction that its publisher cannot see.
+	 * Sending it could announce work that rolls back, and holding it back would tie an
+	 * unrelated event to that transaction.
+	 */
+	void requireKnownTransaction(Class<?> type, Object source) {
+		List<Transaction> possible = this.unseen.all();
+		if (possible.isEmpty() || ReactiveTransactions.of(source) != null || Transaction.ofThread() != null
+				|| ReactiveTransactions.haveContext()) {
+			return;
 		}
+		for (Transaction transaction : possible) {
+			transaction.join(Stage.EVENTS, this, this::gap, (gap) -> {
+			});
+		}
+		throw new IllegalStateException("The @ClusterWide event " + type.getName() + " was not published, because it "
+				+ "may belong to an open reactive transaction that this code cannot see. In Kotlin, replace "
+				+ "TransactionalOperator by @Transactional on a suspend function that returns no Flow, or add "
+				+ "PropagationContextElement() to the context of the coroutine. Wrap a transactional pipeline that is "
+				+ "assembled during the start in Mono.defer. If the event belongs to no transaction, publish it in a "
+				+ "reactive one with the propagation SUPPORTS");
+	}
+
+	/**
+	 * It follows any outcome, as the refused event may announce work that was committed
+	 * before, or that the application commits after it has caught the exception.
+	 */
+	private Transaction.Participant gap() {
+		PendingEvents pending = new PendingEvents();
+		pending.events.add(this.topic::sendGap);
+		return (outcome) -> pending.afterCompletion(Outcome.COMMITTED);
 	}
 
 	/**
@@ -71,8 +97,8 @@ final class AfterCommit {
 	}
 
 	/** It has nothing to commit, and an operator such as {@code next()} rolls it back. */
-	private boolean onlyReadsReactively(Transaction transaction) {
-		return this.removeHook != null && transaction.isReadOnly() && Transaction.ofThread() == null;
+	private static boolean onlyReadsReactively(Transaction transaction) {
+		return transaction.isReadOnly() && Transaction.ofThread() == null;
 	}
 
 	/** The events of one transaction. */

@@ -11,6 +11,8 @@ import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.events.ListenerContexts.ReceivedEvent;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.topics.TopicsHolder;
+import io.clusterboot.internal.spring.transactions.OpenTransactions;
+import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.UndeliveredException;
@@ -54,6 +56,8 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 
 	private final ListenerContexts listeners = new ListenerContexts();
 
+	private final OpenTransactions unseen = new OpenTransactions();
+
 	private volatile @Nullable Channel channel;
 
 	/** Read at the start, because a context that closes no longer hands out beans. */
@@ -90,6 +94,9 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		}
 		for (ApplicationContext each = this.context; each != null; each = each.getParent()) {
 			listenIn(each);
+		}
+		if (this.channel != null) {
+			ReactiveTransactions.observeAll(this.context, this.unseen);
 		}
 		this.started = true;
 	}
@@ -183,6 +190,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 					"this node has stopped, so it cannot publish " + type.getName(), false);
 		}
 		Channel channel = channelFor(type);
+		channel.afterCommit.requireKnownTransaction(type, source);
 		Runnable send;
 		try {
 			channel.types.add(type);
@@ -226,10 +234,14 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		if (engine == null) {
 			throw withoutTopics(type);
 		}
+		ReactiveTransactions.propagate(this.context, "@ClusterWide events");
+		if (this.started) {
+			ReactiveTransactions.observeAll(this.context, this.unseen);
+		}
 		synchronized (this) {
 			open = this.channel;
 			if (open == null) {
-				open = new Channel(engine, this.listeners, this.context, this.signatures, this.started);
+				open = new Channel(engine, this.listeners, this.context, this.signatures, this.unseen, this.started);
 				this.channel = open;
 			}
 			return open;
@@ -265,7 +277,6 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		this.context.addApplicationListener(this);
 		Channel open = this.channel;
 		if (open != null) {
-			open.afterCommit.close();
 			open.subscription.close();
 		}
 	}
@@ -287,13 +298,13 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		private final TopicSubscription subscription;
 
 		Channel(Engine engine, ListenerContexts listeners, ApplicationContext context,
-				List<ListenerSignature> signatures, boolean late) {
+				List<ListenerSignature> signatures, OpenTransactions unseen, boolean late) {
 			ListenerContexts.requireAccessToMulticasters();
 			this.unknown = new UnknownTypes(context.getEnvironment().getProperty("spring.application.name", ""),
 					engine.cluster(), signatures);
 			this.types = new EventTypes(engine.codecs(), this.unknown, NodeServices.of(engine.cluster()).offers());
 			this.topic = engine.topics().toOthers(TOPIC, this.types);
-			this.afterCommit = new AfterCommit(this.topic, context, late);
+			this.afterCommit = new AfterCommit(this.topic, unseen, context, late);
 			this.subscription = this.topic.subscribe(listeners);
 		}
 

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.WeakHashMap;
 
 /**
- * The reactive transactions of one application that may write and have not ended. Code
- * that has no current {@link Transaction} may run in any of them.
+ * The reactive transactions of one application that may write, have not ended, and may be
+ * unseen by their own code. Code that has no current {@link Transaction} may run in any
+ * of them.
  */
 public final class OpenTransactions {
 

@@ -1,9 +1,11 @@
 package io.clusterboot.internal.spring.transactions;
 
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -21,16 +23,16 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Finds the reactive {@link Transaction} of plain method calls. It is in the context of
- * Reactor, so a call has it only below a publisher that is {@link #bind bound}, or with a
- * {@link ReactorHook}. Reactor and {@code spring-tx} may be absent.
+ * Reactor, so a call has it only with automatic context propagation, or below a publisher
+ * that is {@link #bind bound}. Reactor and {@code spring-tx} may be absent.
  */
 public final class ReactiveTransactions {
 
-	/** The property that binds each operator of the JVM, or none. */
-	public static final String HOOK_PROPERTY = "clusterboot.transactions.reactor-hook";
-
 	private static final boolean PRESENT = Transaction.SUPPORTED
 			&& ClassUtils.isPresent("reactor.core.publisher.Mono", ReactiveTransactions.class.getClassLoader());
+
+	private static final boolean COROUTINES_PRESENT = ClassUtils.isPresent("kotlinx.coroutines.reactor.MonoKt",
+			ReactiveTransactions.class.getClassLoader());
 
 	private ReactiveTransactions() {
 	}
@@ -40,38 +42,47 @@ public final class ReactiveTransactions {
 		return PRESENT && Synchronization.isPossibleWith(beans);
 	}
 
-	/** Returns whether the application needs the hook, and has not decided on it. */
-	public static boolean needHookByDefault(ApplicationContext context) {
-		return arePossibleWith(context) && !context.getEnvironment().containsProperty(HOOK_PROPERTY);
+	/** Lets context propagation carry the transactions, should the user enable it. */
+	public static void registerAccessor(ListableBeanFactory beans) {
+		if (arePossibleWith(beans) && CurrentContext.PROPAGATION_PRESENT) {
+			CurrentContext.Accessor.register();
+		}
 	}
 
 	/**
-	 * Binds the operators that are assembled from now on.
-	 * @return an action that ends this
+	 * Enables automatic context propagation, if the application has reactive
+	 * transactions. Nothing disables it again, because other code in the JVM may have
+	 * enabled it too, and Reactor does not count its users.
+	 * @param feature what needs it, for the message of a failure
+	 * @throws MissingContextPropagationException without its library
 	 */
-	public static Runnable installHook() {
-		return PRESENT ? ReactorHook.EACH_OPERATOR.install() : () -> {
-		};
-	}
-
-	/**
-	 * Does the same, but spares those of long chains. Reactive transactions must be
-	 * {@link #arePossibleWith possible}.
-	 */
-	public static Runnable installSparingHook() {
-		return ReactorHook.SPARING.install();
+	public static void propagate(ListableBeanFactory beans, String feature) {
+		if (arePossibleWith(beans)) {
+			if (!CurrentContext.PROPAGATION_PRESENT) {
+				throw new MissingContextPropagationException(feature);
+			}
+			CurrentContext.Accessor.register();
+			Hooks.enableAutomaticContextPropagation();
+		}
 	}
 
 	/**
 	 * Lets the subscribers of a {@code Mono} or a {@code Flux} find their transaction.
 	 */
 	public static @Nullable Object bind(@Nullable Object result, Class<?> declared) {
-		Object bound = PRESENT ? TransactionSubscriber.bind(result) : result;
+		Object bound = PRESENT ? CurrentContext.bind(result) : result;
 		return declared.isInstance(bound) ? bound : result;
 	}
 
 	static @Nullable Transaction current() {
-		return PRESENT ? Synchronization.find(TransactionSubscriber.current()) : null;
+		return PRESENT ? Synchronization.find(CurrentContext.get()) : null;
+	}
+
+	/**
+	 * Returns whether the current code sees a context, even one without a transaction.
+	 */
+	public static boolean haveContext() {
+		return PRESENT && CurrentContext.get() != null;
 	}
 
 	/**
@@ -84,27 +95,45 @@ public final class ReactiveTransactions {
 	}
 
 	/**
-	 * Reports the transactions that no hook finds, if an object is a reactive manager.
+	 * Reports the transactions that their code may not see, if an object is a reactive
+	 * manager.
 	 */
-	public static void observe(Object candidate, OpenTransactions open) {
+	public static void observe(Object candidate, OpenTransactions open, @Nullable ClassLoader loader) {
 		if (PRESENT) {
-			Listener.addTo(candidate, open);
+			Listener.addTo(candidate, open, loader);
 		}
 	}
 
-	private record Listener(OpenTransactions open) implements TransactionExecutionListener {
+	/** Does the same for all managers that are beans, and creates them. */
+	public static void observeAll(ApplicationContext context, OpenTransactions open) {
+		if (PRESENT) {
+			BeanFactoryUtils.beansOfTypeIncludingAncestors(context, ReactiveTransactionManager.class, false, false)
+				.values()
+				.forEach((manager) -> Listener.addTo(manager, open, context.getClassLoader()));
+		}
+	}
 
-		static void addTo(Object candidate, OpenTransactions open) {
+	private record Listener(OpenTransactions open,
+			Predicate<String> mayLackElement) implements TransactionExecutionListener {
+
+		static void addTo(Object candidate, OpenTransactions open, @Nullable ClassLoader loader) {
 			if (candidate instanceof ReactiveTransactionManager) {
-				TransactionObserver.addListener(candidate, new Listener(open));
+				TransactionObserver.addListener(candidate, new Listener(open,
+						COROUTINES_PRESENT ? TransactionalCoroutines.mayLackElement(loader) : (name) -> false));
 			}
 		}
 
 		@Override
 		public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
-			if (failure == null && !execution.isReadOnly() && !ReactorHook.isAnyInstalled()) {
+			if (failure == null && !execution.isReadOnly() && mayBeUnseen(execution)) {
 				this.open.onBegin(execution);
 			}
+		}
+
+		/** A pipeline that is older than automatic propagation has no context here. */
+		private boolean mayBeUnseen(TransactionExecution execution) {
+			return !Hooks.isAutomaticContextPropagationEnabled() || !haveContext()
+					|| this.mayLackElement.test(execution.getTransactionName());
 		}
 
 		@Override

@@ -4,7 +4,8 @@
  * <p>
  * In reading order: a feature joins the current {@code Transaction} as a participant.
  * {@code TransactionObserver} connects the transactions of threads, and
- * {@code ReactiveTransactions} those of Reactor. To add a feature, add a
+ * {@code ReactiveTransactions} those of Reactor, which {@code CurrentContext} and
+ * {@code TransactionalCoroutines} bring to the thread. To add a feature, add a
  * {@code Transaction.Stage}.
  */
 @NullMarked

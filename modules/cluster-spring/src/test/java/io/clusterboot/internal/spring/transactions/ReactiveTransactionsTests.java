@@ -4,47 +4,48 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 import io.clusterboot.testsupport.Patience;
+import io.micrometer.context.ContextRegistry;
+import io.micrometer.context.ThreadLocalAccessor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.cache.annotation.AnnotationCacheOperationSource;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for {@link ReactiveTransactions}.
  */
-@ParameterizedClass
-@ValueSource(booleans = { true, false })
 class ReactiveTransactionsTests {
-
-	@Parameter
-	boolean sparing;
 
 	private final List<String> seen = new CopyOnWriteArrayList<>();
 
@@ -52,16 +53,17 @@ class ReactiveTransactionsTests {
 
 	private final TransactionalOperator operator = TransactionalOperator.create(this.database);
 
-	private Runnable stop;
-
 	@BeforeEach
-	void follow() {
-		this.stop = install();
+	void propagate() {
+		StaticListableBeanFactory beans = new StaticListableBeanFactory();
+		beans.addBean("database", this.database);
+		ReactiveTransactions.propagate(beans, "a test");
 	}
 
 	@AfterEach
 	void stop() {
-		this.stop.run();
+		Hooks.disableAutomaticContextPropagation();
+		ContextRegistry.getInstance().removeThreadLocalAccessor(TransactionContext.class);
 	}
 
 	@Test
@@ -81,10 +83,13 @@ class ReactiveTransactionsTests {
 					.toList());
 	}
 
+	/**
+	 * Reactor restores no context after {@code cache()}, but does so when it writes one.
+	 */
 	@Test
 	void aThreadThatServesSeveralSubscribersKeepsTheirTransactionsApart() {
 		CompletableFuture<String> answer = new CompletableFuture<>();
-		Mono<String> shared = Mono.fromFuture(answer).cache();
+		Mono<String> shared = Mono.fromFuture(answer).cache().contextWrite((context) -> context);
 		Disposable open = this.operator.transactional(shared.doOnNext((value) -> note("open")).then(Mono.never()))
 			.subscribe();
 		CompletableFuture<String> unrelated = shared.doOnNext((value) -> note("unrelated")).toFuture();
@@ -112,12 +117,77 @@ class ReactiveTransactionsTests {
 	}
 
 	@Test
-	void transactionHasNoStandInWhileAHookFindsIt() {
+	void transactionHasAStandInOnlyIfItsCodeMayNotSeeIt() {
 		OpenTransactions open = new OpenTransactions();
-		ReactiveTransactions.observe(this.database, open);
-		assertThat(this.operator.transactional(Mono.fromCallable(open::all)).block()).isEmpty();
-		this.stop.run();
-		assertThat(this.operator.transactional(Mono.fromCallable(open::all)).block()).hasSize(1);
+		ReactiveTransactions.observe(this.database, open, null);
+		Mono<Integer> standIns = Mono.fromCallable(() -> open.all().size());
+		TransactionalOperator ofMethod = named(Prices.class.getName() + ".change");
+		assertThat(ofMethod.transactional(standIns).block()).isZero();
+		assertThat(this.operator.transactional(standIns).block()).as("may run a coroutine").isOne();
+		assertThat(named("nightly.import").transactional(standIns).block()).as("may run a coroutine").isOne();
+		stop();
+		Mono<Integer> early = ofMethod.transactional(standIns);
+		assertThat(early.block()).as("without propagation").isOne();
+		propagate();
+		assertThat(early.block()).as("assembled before the propagation").isOne();
+	}
+
+	private TransactionalOperator named(String name) {
+		DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
+		definition.setName(name);
+		return TransactionalOperator.create(this.database, definition);
+	}
+
+	@Test
+	void aTaskBelongsToTheTransactionThatHandedItOffUntilThatEnds() {
+		Runnable task = this.operator.transactional(Mono.fromCallable(() -> {
+			Runnable decorated = new ContextPropagatingTaskDecorator().decorate(() -> note("task"));
+			CompletableFuture.runAsync(decorated).join();
+			return decorated;
+		})).block();
+		task.run();
+		assertThat(this.seen).containsExactly("commit", "task committed", "task at once");
+	}
+
+	@Test
+	void aTaskThatIsHandedOffDoesNotGetTheConnectionOfTheTransaction() {
+		Mono<Boolean> joins = TransactionSynchronizationManager.forCurrentTransaction()
+			.map(TransactionSynchronizationManager::isSynchronizationActive)
+			.onErrorReturn(false);
+		AtomicReference<Boolean> taskJoins = new AtomicReference<>();
+		Mono<Void> handOff = Mono.fromRunnable(() -> CompletableFuture
+			.runAsync(new ContextPropagatingTaskDecorator().decorate(() -> taskJoins.set(joins.block())))
+			.join());
+		assertThat(this.operator.transactional(handOff.then(joins)).block()).isTrue();
+		assertThat(taskJoins).hasValue(false);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void anotherAccessorForTheKeyStaysAndIsUsed(boolean registeredFirst) {
+		if (registeredFirst) {
+			stop();
+		}
+		ThreadLocalAccessor<TransactionContext> other = new OtherAccessor();
+		ContextRegistry.getInstance().registerThreadLocalAccessor(other);
+		if (registeredFirst) {
+			propagate();
+		}
+		this.operator.transactional(Mono.just("event").doOnNext(this::note)).block();
+		assertThat(this.seen).containsExactly("commit", "event committed");
+		assertThat(ContextRegistry.getInstance().getThreadLocalAccessors()).contains(other);
+	}
+
+	@Test
+	void aBoundPublisherNeedsNoPropagation() {
+		stop();
+		Mono<?> mono = (Mono<?>) ReactiveTransactions.bind(Mono.just(1), Mono.class);
+		Flux<?> flux = (Flux<?>) ReactiveTransactions.bind(Flux.just(1), Flux.class);
+		this.operator
+			.transactional(mono.doOnNext((one) -> note("mono")).thenMany(flux.doOnComplete(() -> note("flux"))))
+			.blockLast();
+		note("afterwards");
+		assertThat(this.seen).containsExactly("commit", "mono committed", "flux committed", "afterwards at once");
 	}
 
 	@Test
@@ -159,21 +229,6 @@ class ReactiveTransactionsTests {
 			.isEqualTo(7);
 	}
 
-	@Test
-	void theHookEndsWithItsLastUser() {
-		Class<?> hooked = Flux.range(0, 2).getClass();
-		Runnable second = install();
-		second.run();
-		second.run();
-		assertThat((Object) Flux.range(0, 2)).isExactlyInstanceOf(hooked);
-		this.stop.run();
-		assertThat((Object) Flux.range(0, 2)).isNotExactlyInstanceOf(hooked);
-	}
-
-	private Runnable install() {
-		return this.sparing ? ReactiveTransactions.installSparingHook() : ReactiveTransactions.installHook();
-	}
-
 	private void note(String what) {
 		Transaction transaction = Transaction.current();
 		if (transaction == null) {
@@ -190,6 +245,32 @@ class ReactiveTransactionsTests {
 		@CacheEvict("prices")
 		public Mono<Long> change() {
 			return Mono.delay(Duration.ofMillis(1));
+		}
+
+	}
+
+	private static final class OtherAccessor implements ThreadLocalAccessor<TransactionContext> {
+
+		private static final ThreadLocal<TransactionContext> VALUE = new ThreadLocal<>();
+
+		@Override
+		public Object key() {
+			return TransactionContext.class;
+		}
+
+		@Override
+		public TransactionContext getValue() {
+			return VALUE.get();
+		}
+
+		@Override
+		public void setValue(TransactionContext context) {
+			VALUE.set(context);
+		}
+
+		@Override
+		public void setValue() {
+			VALUE.remove();
 		}
 
 	}
