@@ -15,6 +15,7 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.spring.beans.AfterRequests;
 import io.clusterboot.internal.spring.entities.ConnectionPools;
 import io.clusterboot.internal.spring.entities.DefaultClusterEntities;
 import io.clusterboot.internal.spring.entities.EntityGuard;
@@ -116,9 +117,16 @@ public final class ClusterEntitiesAutoConfiguration {
 	@Bean
 	@Conditional(OnEntityCondition.class)
 	@ConditionalOnBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
-	ScheduledRunsLifecycle clusterScheduledRunsLifecycle(EntityNode node, ShutdownSequence shutdown,
+	ScheduledRunsLifecycle clusterScheduledRunsLifecycle(EntityNode node, EntityGuard guard, ShutdownSequence shutdown,
 			ConfigurableApplicationContext context) {
-		return new ScheduledRunsLifecycle(node, context, shutdown::workTimeout, !shutdown.timeout().isZero(), true);
+		return new ScheduledRunsLifecycle(node, guard, context, shutdown::workTimeout, !shutdown.timeout().isZero());
+	}
+
+	/** A dependency on the other lifecycle would make Spring stop this one before it. */
+	@Bean
+	@Conditional(OnEntityCondition.class)
+	AfterRequests clusterLastScheduledRuns(ObjectProvider<ScheduledRunsLifecycle> runs) {
+		return new AfterRequests(() -> runs.getObject().afterRequests());
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -175,13 +183,13 @@ public final class ClusterEntitiesAutoConfiguration {
 
 		@Bean
 		@Conditional(OnEntityCondition.class)
-		ScheduledRunsLifecycle clusterLocalScheduledRunsLifecycle(EntityNode node, ClusterShutdownProperties shutdown,
-				ConfigurableApplicationContext context) {
+		ScheduledRunsLifecycle clusterLocalScheduledRunsLifecycle(EntityNode node, EntityGuard guard,
+				ClusterShutdownProperties shutdown, ConfigurableApplicationContext context) {
 			Binder binder = Binder.get(context.getEnvironment());
-			return new ScheduledRunsLifecycle(node, context,
+			return new ScheduledRunsLifecycle(node, guard, context,
 					WorkTimeout.of(shutdown.shutdownWorkTimeout(),
 							(name) -> binder.bind(name, Duration.class).orElse(null), context.getBeanFactory()),
-					!leaveTimeout(shutdown).isZero(), false);
+					!leaveTimeout(shutdown).isZero());
 		}
 
 		private static Duration leaveTimeout(ClusterShutdownProperties shutdown) {

@@ -15,6 +15,7 @@ import io.clusterboot.internal.spring.ownership.OwnershipRuntimeHints;
 import io.clusterboot.internal.spring.ownership.QuorumCheck;
 import io.clusterboot.internal.spring.ownership.SingletonLifecycle;
 import io.clusterboot.internal.spring.ownership.Singletons;
+import io.clusterboot.internal.spring.ownership.WorkAtShutdown;
 import io.clusterboot.internal.spring.ports.ShutdownDelay;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.Messenger;
@@ -30,6 +31,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
@@ -86,6 +88,12 @@ public final class ClusterOwnershipAutoConfiguration {
 			ShutdownSequence shutdown) {
 		return new SingletonLifecycle(singletons, node.runtime(), settings, services.ownership(), jobs.reports(),
 				transport.end(), shutdown::workTimeout);
+	}
+
+	@Bean
+	WorkAtShutdown clusterWorkAtShutdown(OwnershipServices services, Singletons singletons,
+			ConfigurableApplicationContext context) {
+		return new WorkAtShutdown(services, singletons, context);
 	}
 
 	@Bean

@@ -3,8 +3,11 @@ package io.clusterboot.internal.assembly;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.entities.EntityRuntime;
@@ -49,6 +52,11 @@ public final class OwnershipServices implements AutoCloseable {
 
 	private final Suspensions suspensions;
 
+	private final List<EntityRuntime> entities = new CopyOnWriteArrayList<>();
+
+	/** Whether {@link #offerWork} was called. */
+	private volatile boolean offered;
+
 	/**
 	 * Starts the services.
 	 * @param cluster the membership
@@ -67,10 +75,7 @@ public final class OwnershipServices implements AutoCloseable {
 		this.ownership = new DefaultOwnership(cluster, messenger, this.runtime,
 				(event) -> calls.run(event.getClass(), () -> events.accept(event)));
 		this.locks = new DefaultClusterLocks(this.runtime);
-		shutdown.node().onShutdown(ShutdownStage.WORK, this.ownership::stop, (failure) -> {
-			warnNotEnded(WORK_TIMEOUT);
-			this.ownership.interrupt();
-		});
+		shutdown.node().onShutdown(ShutdownStage.WORK, this.ownership::stop, (failure) -> interruptWork());
 		shutdown.node()
 			.onShutdown(ShutdownStage.LOCKS, this.runtime::finish, (failure) -> warnNotEnded(
 					this.runtime.hasOtherWorkingThread() ? WORK_TIMEOUT : "clusterboot.leave-timeout"));
@@ -80,6 +85,38 @@ public final class OwnershipServices implements AutoCloseable {
 		this.standby = new NodeStandby(cluster, messenger, this.ownership);
 		this.drain = new NodeDrain(cluster, messenger, shutdown);
 		this.suspensions = new Suspensions(cluster, cluster.timing(), messenger);
+	}
+
+	/**
+	 * Begins a shutdown ahead of its stages: work moves as soon as it has a successor.
+	 * The caller then decides when the scheduled runs of entities stop, and must call
+	 * {@link #endStayingWork} between the stages WORK and SAVING.
+	 * @param mayStay whether a singleton without a successor outlasts the stage WORK
+	 */
+	public void offerWork(Predicate<String> mayStay) {
+		if (!this.shutdown.timeout().isZero()) {
+			this.offered = true;
+			this.ownership.offerAll(mayStay);
+			this.entities.forEach(EntityRuntime::handOverScheduled);
+		}
+	}
+
+	/** Ends the singletons that have stayed, and blocks for up to the time for work. */
+	public void endStayingWork() {
+		if (this.offered) {
+			this.ownership.stopStaying()
+				.orTimeout(this.shutdown.workTimeout().toMillis(), TimeUnit.MILLISECONDS)
+				.exceptionally((late) -> {
+					interruptWork();
+					return null;
+				})
+				.join();
+		}
+	}
+
+	private void interruptWork() {
+		warnNotEnded(WORK_TIMEOUT);
+		this.ownership.interrupt();
 	}
 
 	private void warnNotEnded(String property) {
@@ -121,8 +158,10 @@ public final class OwnershipServices implements AutoCloseable {
 				this.ownership::owners, settings, executor, observer);
 		Duration timeout = this.shutdown.timeout();
 		this.shutdown.node().onShutdown(ShutdownStage.WORK, () -> {
-			// to wait for the runs here would delay the saving of all other entities
-			CompletableFuture<Void> unused = entities.stopRuns();
+			if (!this.offered) {
+				// to wait for the runs here would delay the saving of all other entities
+				CompletableFuture<Void> unused = entities.stopRuns();
+			}
 			return CompletableFuture.completedFuture(null);
 		});
 		// the other half remains for the last calls and the passivation
@@ -137,6 +176,7 @@ public final class OwnershipServices implements AutoCloseable {
 	 * those with schedules together with the jobs.
 	 */
 	public void saveEarly(EntityRuntime entities) {
+		this.entities.add(entities);
 		this.shutdown.node().onShutdown(ShutdownStage.WORK, () -> {
 			entities.handOverScheduled();
 			return CompletableFuture.completedFuture(null);

@@ -170,12 +170,13 @@ final class EntityHost {
 		return this.runsEnded;
 	}
 
-	/** Interrupts the scheduled runs, and returns how many there are. */
-	int interruptRuns() {
+	/** Interrupts the scheduled runs that began by a time, and returns their number. */
+	int interruptRuns(long begunBy) {
 		return this.workers.call((now) -> {
 			List<Turn> runs = this.workers.mailboxes.runningTurns()
 				.stream()
 				.filter((turn) -> turn.kind() == Turn.Kind.CALL && turn.call() instanceof ScheduledRun)
+				.filter((turn) -> turn.startedAt() <= begunBy)
 				.toList();
 			runs.forEach(Turn::interruptThread);
 			return runs.size();

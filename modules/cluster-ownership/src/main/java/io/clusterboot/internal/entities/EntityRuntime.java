@@ -216,10 +216,13 @@ public final class EntityRuntime implements AutoCloseable {
 		return (host != null) ? host.stopRuns() : CompletableFuture.completedFuture(null);
 	}
 
-	/** Interrupts the scheduled runs that have not ended within a timeout. */
-	public void interruptRuns(Duration timeout) {
+	/**
+	 * Interrupts the scheduled runs that have not ended within a timeout.
+	 * @param begunBy later runs continue; a time of {@link Timer#now}
+	 */
+	public void interruptRuns(Duration timeout, long begunBy) {
 		EntityHost host = this.host;
-		int runs = (host != null) ? host.interruptRuns() : 0;
+		int runs = (host != null) ? host.interruptRuns(begunBy) : 0;
 		if (runs > 0) {
 			Loggers.ENTITIES
 				.warn("Scheduled runs of entities have not ended within {} ms (clusterboot.shutdown-work-timeout). "

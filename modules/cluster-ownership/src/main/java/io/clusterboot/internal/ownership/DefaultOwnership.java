@@ -6,19 +6,24 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.NotPrimaryException;
 import io.clusterboot.internal.M5Wire;
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipOwners;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
+import io.clusterboot.internal.time.Pacing;
 import io.clusterboot.internal.time.PeerWait;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.KeyClaim;
@@ -45,6 +50,12 @@ public final class DefaultOwnership implements Ownership {
 	private final Consumer<Object> events;
 
 	private final Map<String, SingletonClaim> claims = new ConcurrentHashMap<>();
+
+	/** The claims that {@link #stop} leaves to {@link #stopStaying}. */
+	private final Set<SingletonClaim> staying = ConcurrentHashMap.newKeySet();
+
+	/** Completes when the first round of {@link #offerAll} has ended. */
+	private volatile CompletableFuture<Void> offered = CompletableFuture.completedFuture(null);
 
 	private volatile boolean standby;
 
@@ -189,12 +200,84 @@ public final class DefaultOwnership implements Ownership {
 	}
 
 	/**
-	 * Ends all claims at the same time.
-	 * @return completes when all singletons of this member have stopped
+	 * Takes no further singleton, and gives up each one as soon as another member waits
+	 * for it. Only the leader knows that, so this member keeps asking it for a move.
+	 * @param mayStay whether a key without a successor outlasts {@link #stop}
+	 */
+	public void offerAll(Predicate<String> mayStay) {
+		List<SingletonClaim> all = List.copyOf(this.claims.values());
+		all.forEach(SingletonClaim::endWithGrant);
+		all.stream().filter((claim) -> !claim.isClosing() && mayStay.test(claim.key())).forEach(this.staying::add);
+		this.offered = offer(all);
+	}
+
+	/**
+	 * Asks for one key after the other, as there may be thousands. A leader that does not
+	 * answer ends the round.
+	 */
+	private CompletableFuture<Void> offer(List<SingletonClaim> claims) {
+		List<SingletonClaim> open = claims.stream().filter((claim) -> !claim.isClosing()).toList();
+		CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
+		if (open.isEmpty()) {
+			return round;
+		}
+		if (this.cluster.state().members().size() > 1) {
+			for (SingletonClaim claim : open) {
+				round = round.thenCompose((previous) -> offer(claim));
+			}
+		}
+		return round.handle((done, failure) -> {
+			if (failure != null) {
+				Loggers.OWNERSHIP.debug("The leader has not named the successors of this member", failure);
+			}
+			this.runtime.timer.after(Pacing.RECHECK.ms(), () -> offer(open));
+			return null;
+		});
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored") // the shutdown waits for all claims
+	private CompletableFuture<Void> offer(SingletonClaim claim) {
+		if (claim.isClosing()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return askLeader(OwnershipMove.newBuilder().setKey(claim.key()).build(), String.class).thenAccept((refusal) -> {
+			if (refusal == null || refusal.isEmpty()) {
+				claim.stop();
+			}
+		});
+	}
+
+	/** Whether a key outlasts {@link #stop} unless it finds a successor. */
+	public boolean stays(String key) {
+		SingletonClaim claim = this.claims.get(key);
+		return claim != null && this.staying.contains(claim);
+	}
+
+	/**
+	 * Ends all claims at the same time, except for those that stay.
+	 * @return completes when these singletons have stopped
 	 */
 	public CompletableFuture<Void> stop() {
-		return CompletableFuture
-			.allOf(this.claims.values().stream().map(SingletonClaim::stop).toArray(CompletableFuture[]::new));
+		if (this.staying.isEmpty()) {
+			return stopOthers();
+		}
+		return CompletableFuture.allOf(stopOthers(), this.offered.thenCompose((done) -> {
+			this.staying.removeIf(SingletonClaim::isClosing);
+			return stopOthers();
+		}));
+	}
+
+	private CompletableFuture<Void> stopOthers() {
+		return stopAll(this.claims.values().stream().filter((claim) -> !this.staying.contains(claim)));
+	}
+
+	/** Ends the claims that have stayed, and completes when they have stopped. */
+	public CompletableFuture<Void> stopStaying() {
+		return stopAll(this.staying.stream());
+	}
+
+	private static CompletableFuture<Void> stopAll(Stream<SingletonClaim> claims) {
+		return CompletableFuture.allOf(claims.map(SingletonClaim::stop).toArray(CompletableFuture[]::new));
 	}
 
 }

@@ -76,6 +76,9 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 
 	private volatile boolean closing;
 
+	/** Whether the claim ends with its present grant. */
+	private volatile boolean last;
+
 	/** Used by the tasks only. */
 	private boolean standby;
 
@@ -287,7 +290,8 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 
 	private void claimAgain(long pauseSeconds) {
 		this.listener = null;
-		if (this.closing) {
+		if (this.closing || this.last) {
+			this.closing = true;
 			this.onClosed.accept(this);
 			this.closed.complete(null);
 		}
@@ -384,6 +388,19 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 					"A checkpoint has up to " + this.purpose.maxCheckpointLength + " characters");
 		}
 		this.runtime.checkFits(this.key, text);
+	}
+
+	/** Lets the present owner continue, and ends a claim that only waits. */
+	@SuppressWarnings("FutureReturnValueIgnored") // the shutdown waits for all claims
+	void endWithGrant() {
+		this.last = true;
+		if (this.grant == null) {
+			stop();
+		}
+	}
+
+	boolean isClosing() {
+		return this.closing;
 	}
 
 	/** Ends the claim after the current task. Completes when the work has ended. */

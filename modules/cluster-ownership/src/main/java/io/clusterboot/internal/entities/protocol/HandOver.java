@@ -128,7 +128,7 @@ final class HandOver {
 	 * leaves the room among the moves to others.
 	 */
 	private boolean awaitsLastRun(Shard shard) {
-		return shard.runs > 0 && !this.mailboxes.allowsRuns();
+		return shard.runs > 0 && !this.mailboxes.allowsRuns(this.type);
 	}
 
 	/** Without a successor, a busy entity need not hold up the others in its shard. */

@@ -46,6 +46,9 @@ public final class HostedType {
 	/** Null unless it lists few ids. */
 	PreferredHosts.@Nullable Loads loads;
 
+	/** Whether this host stops, and leaves the scheduled runs to another one. */
+	boolean yieldsRuns;
+
 	/** Whether the other hosts may need a new announcement. */
 	boolean changed;
 

@@ -215,6 +215,18 @@ public final class Mailboxes {
 		return this.allowsRuns;
 	}
 
+	boolean allowsRuns(HostedType type) {
+		return this.allowsRuns && !type.yieldsRuns;
+	}
+
+	/** See {@link HostedType#yieldsRuns}. */
+	void yieldRuns(HostedType type, boolean yields, long now) {
+		if (yields != type.yieldsRuns) {
+			type.yieldsRuns = yields;
+			type.shards.forEach((shard) -> this.wakeUps.update(shard, now));
+		}
+	}
+
 	/** Whether no scheduled run takes place, and none may begin. */
 	public boolean haveRunsEnded() {
 		return !this.allowsRuns
@@ -308,7 +320,7 @@ public final class Mailboxes {
 	private @Nullable Mailbox nextMailbox(long now) {
 		for (HostedType type : this.types) {
 			tickBy(this.wakeUps.wakeDue(type, now), now);
-			if (type.scheduler != null && this.allowsRuns) {
+			if (type.scheduler != null && allowsRuns(type)) {
 				type.scheduler.admit(now);
 			}
 		}
@@ -475,7 +487,7 @@ public final class Mailboxes {
 	private void onRunEnded(ScheduledRun run, long millis, @Nullable Reply failure) {
 		Objects.requireNonNull(run.listed.shard.type.scheduler)
 			.onEnded(run, Duration.ofMillis(millis), (failure != null) ? EntityStatistics.causeOf(failure) : null);
-		if (!this.allowsRuns) {
+		if (!allowsRuns(run.listed.shard.type)) {
 			this.placementDue.run();
 		}
 	}

@@ -151,8 +151,9 @@ public final class Placement {
 	}
 
 	/**
-	 * Offers the shards to the hosts that take them, as scheduled runs no longer begin
-	 * here. Without such a host, nothing changes for the instances and their calls.
+	 * Offers the shards to the hosts that take them, and begins no scheduled run while
+	 * there is one. Without such a host, nothing changes for the instances, their runs
+	 * and their calls.
 	 */
 	public void stop(long now) {
 		this.candidacy.advanceTo(Service.STOPPING, now);
@@ -227,6 +228,9 @@ public final class Placement {
 	 */
 	public long tick(long now) {
 		this.candidacy.tick(now);
+		if (this.type.scheduler != null) {
+			this.mailboxes.yieldRuns(this.type, this.candidacy.service() == Service.STOPPING && !isLastResort(), now);
+		}
 		long watchAt = (this.type.alwaysOn != null) ? this.peers.watchNeighbours(this.candidacy.candidates(), now)
 				: Long.MAX_VALUE;
 		if (this.type.alwaysOn != null && watchAt != this.reviewAt) {

@@ -171,7 +171,7 @@ public final class RunScheduler {
 		boolean serves = shard.state == Shard.State.SERVING && shard.duty == Shard.Duty.ALL;
 		for (ListedId listed : shard.listed.values()) {
 			for (ScheduledRun run : listed.runs) {
-				if (!serves || !this.mailboxes.allowsRuns()) {
+				if (!serves || !this.mailboxes.allowsRuns(shard.type)) {
 					takeBack(run);
 				}
 				if (!serves && (run.state == State.QUEUED || run.state == State.UNCONFIRMED)) {

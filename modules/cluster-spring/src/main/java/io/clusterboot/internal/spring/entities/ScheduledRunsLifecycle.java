@@ -2,12 +2,15 @@ package io.clusterboot.internal.spring.entities;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.feature.ShutdownStage;
+import io.clusterboot.internal.feature.Timer;
+import io.clusterboot.internal.spring.beans.AfterRequests;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +24,15 @@ import org.springframework.context.event.ContextStartedEvent;
 
 /**
  * Gives the scheduled runs of entities the life of jobs. They begin when all lifecycle
- * beans have started, and none begins once the context stops. The present ones then get
- * the time for work, after which they are interrupted.
+ * beans have started, and none begins once the context stops. If it closes, those without
+ * a successor continue until the web server has finished. The present ones then get the
+ * time for work, after which they are interrupted.
  */
 public final class ScheduledRunsLifecycle implements SmartLifecycle, ApplicationListener<ApplicationContextEvent> {
 
 	private final EntityNode node;
+
+	private final EntityGuard guard;
 
 	private final ConfigurableApplicationContext context;
 
@@ -34,7 +40,8 @@ public final class ScheduledRunsLifecycle implements SmartLifecycle, Application
 
 	private final boolean graceful;
 
-	private final boolean handsOver;
+	/** Completes when the runs that {@link #afterRequests} stops have ended. */
+	private final CompletableFuture<Void> lastRuns = new CompletableFuture<>();
 
 	private volatile boolean running;
 
@@ -43,15 +50,14 @@ public final class ScheduledRunsLifecycle implements SmartLifecycle, Application
 	/**
 	 * Creates the lifecycle.
 	 * @param graceful whether the present runs get their time
-	 * @param handsOver whether other members take the ids at once when the context closes
 	 */
-	public ScheduledRunsLifecycle(EntityNode node, ConfigurableApplicationContext context,
-			Supplier<Duration> workTimeout, boolean graceful, boolean handsOver) {
+	public ScheduledRunsLifecycle(EntityNode node, EntityGuard guard, ConfigurableApplicationContext context,
+			Supplier<Duration> workTimeout, boolean graceful) {
 		this.node = node;
+		this.guard = guard;
 		this.context = context;
 		this.workTimeout = workTimeout;
 		this.graceful = graceful;
-		this.handsOver = handsOver;
 	}
 
 	@Override
@@ -64,10 +70,31 @@ public final class ScheduledRunsLifecycle implements SmartLifecycle, Application
 			this.node.runtime().startRuns();
 		}
 		else if (event instanceof ContextClosedEvent) {
-			this.endAtClose = endRuns();
-			if (this.graceful && this.handsOver) {
-				this.node.runtime().handOverScheduled();
+			if (this.graceful && canOutlastRequests()) {
+				// the present runs get no more time because others may follow them
+				CompletableFuture<Void> unused = interruptUnless(this.lastRuns);
 			}
+			else {
+				this.endAtClose = endRuns();
+			}
+		}
+	}
+
+	private boolean canOutlastRequests() {
+		return new AfterRequests.Reach(this.context.getBeanFactory(), Set.of()).covers(this.guard.definitions()
+			.stream()
+			.filter((entity) -> !ScheduledMethod.methodsOf(entity.beanClass()).isEmpty())
+			.map(EntityDefinition::beanName)
+			.toList());
+	}
+
+	/** Ends the runs that have continued while the web server finished its requests. */
+	@SuppressWarnings("FutureReturnValueIgnored") // it does not fail
+	public void afterRequests() {
+		if (this.context.isClosed() && this.node.hosts() && this.endAtClose == null) {
+			CompletableFuture<Void> ended = endRuns();
+			this.endAtClose = ended;
+			ended.thenRun(() -> this.lastRuns.complete(null));
 		}
 	}
 
@@ -96,14 +123,17 @@ public final class ScheduledRunsLifecycle implements SmartLifecycle, Application
 	 * @return completes when the present runs have ended or are interrupted
 	 */
 	private CompletableFuture<Void> endRuns() {
+		CompletableFuture<Void> ended = this.node.runtime().stopRuns();
+		return this.graceful ? interruptUnless(ended) : ended;
+	}
+
+	/** Interrupts the present runs after the time for work. */
+	private CompletableFuture<Void> interruptUnless(CompletableFuture<Void> ended) {
 		EntityRuntime runtime = this.node.runtime();
-		CompletableFuture<Void> ended = runtime.stopRuns();
-		if (!this.graceful) {
-			return ended;
-		}
+		long now = Timer.now();
 		Duration limit = this.workTimeout.get();
 		return ended.copy().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally((late) -> {
-			runtime.interruptRuns(limit);
+			runtime.interruptRuns(limit, now);
 			return null;
 		});
 	}

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.Ownership;
 
@@ -78,8 +79,11 @@ public final class RoleLeadership implements SmartLifecycle {
 		SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor("cluster-role-");
 		threads.setDaemon(true);
 		for (KeyClaim claim : this.claims) {
-			this.handedOver = CompletableFuture.allOf(this.handedOver,
-					CompletableFuture.runAsync(claim::close, threads));
+			// the shutdown of the node ends a role that stays
+			if (!(this.ownership instanceof DefaultOwnership node && node.stays(claim.key()))) {
+				this.handedOver = CompletableFuture.allOf(this.handedOver,
+						CompletableFuture.runAsync(claim::close, threads));
+			}
 		}
 		this.claims.clear();
 		return this.handedOver.copy().completeOnTimeout(null, this.timeout.toMillis(), TimeUnit.MILLISECONDS);

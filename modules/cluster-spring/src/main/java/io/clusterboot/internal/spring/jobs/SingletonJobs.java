@@ -76,6 +76,11 @@ public final class SingletonJobs implements WaitingJobs {
 		return this.definitions.size();
 	}
 
+	/** Returns the bean of each job. */
+	public synchronized List<String> beans() {
+		return this.definitions.stream().map((definition) -> definition.bean).toList();
+	}
+
 	/** Whether the jobs could start. */
 	public synchronized boolean isReady() {
 		return this.definitions.isEmpty() || this.scheduler != null;

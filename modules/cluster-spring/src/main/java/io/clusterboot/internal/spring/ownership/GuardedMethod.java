@@ -70,7 +70,8 @@ final class GuardedMethod {
 	 * @return what to close after the call; null for nothing
 	 */
 	@Nullable ClusterLock beginCall() {
-		if (this.callLock.isInOwnRun() || this.singleton.isInLifecycleCall() || !this.singletons.hasNode()) {
+		if (this.callLock.isInOwnRun() || this.singleton.isInLifecycleCall()
+				|| !this.singletons.takesPart(this.singleton.name())) {
 			return null;
 		}
 		return this.directCalls.get().begin(this.singleton.name(), this.callLock);

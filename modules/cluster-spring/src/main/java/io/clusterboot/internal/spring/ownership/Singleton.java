@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.CompoundOwner;
@@ -59,6 +60,10 @@ final class Singleton implements CompoundOwner {
 
 	boolean hasWork() {
 		return !this.beans.isEmpty() || this.jobs.size() > 0;
+	}
+
+	Stream<String> ownedBeans() {
+		return this.beans.stream().map(OwnedBean::name);
 	}
 
 	void add(OwnedBean bean) {

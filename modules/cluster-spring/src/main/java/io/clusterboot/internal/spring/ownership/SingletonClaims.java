@@ -38,9 +38,14 @@ final class SingletonClaims {
 		update(key);
 	}
 
-	/** Completes when the work of all keys has ended. */
+	/** See {@link DefaultOwnership#stays}. */
+	boolean stays(String key) {
+		return this.ownership.stays(key);
+	}
+
+	/** Completes when the work of all keys has ended, except for those that stay. */
 	synchronized CompletableFuture<Void> releaseAll() {
-		this.wishes.clear();
+		this.wishes.keySet().removeIf((key) -> !stays(key));
 		List.copyOf(this.held.keySet()).forEach(this::update);
 		return CompletableFuture.allOf(this.held.values()
 			.stream()

@@ -7,9 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.jobs.JobCommand;
 import io.clusterboot.internal.jobs.JobCommandException;
@@ -47,6 +51,9 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 
 	private final Map<String, Singleton> byName = new LinkedHashMap<>();
 
+	/** The names whose work is a task, and so belongs to no bean. */
+	private final Set<String> tasks = new HashSet<>();
+
 	/** The names that have a schedule which is disabled on this member. */
 	private final Set<String> disabled = new HashSet<>();
 
@@ -67,6 +74,9 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 	private @Nullable TaskScheduler scheduler;
 
 	private @Nullable Node node;
+
+	/** Remains when the context has closed. */
+	private Predicate<String> stays = (name) -> false;
 
 	private boolean running;
 
@@ -130,6 +140,7 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 			throw UnguardedAnnotationException.ofTask(name, "has the name of another task or of an @OnOneMember",
 					"Give it a name of its own, or cancel the other task first. For another role, its run must have ended");
 		}
+		this.tasks.add(name);
 		try {
 			add(singleton, job);
 		}
@@ -150,8 +161,8 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 	}
 
 	private synchronized void free(Singleton singleton) {
-		if (!singleton.hasWork()) {
-			this.byName.remove(singleton.name(), singleton);
+		if (!singleton.hasWork() && this.byName.remove(singleton.name(), singleton)) {
+			this.tasks.remove(singleton.name());
 		}
 	}
 
@@ -231,11 +242,14 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 
 	synchronized void start(Node node) {
 		this.node = node;
+		this.stays = node.claims()::stays;
 		this.running = true;
 		this.byName.values().forEach(this::update);
 	}
 
-	/** Hands all singletons over. Completes when their work has ended. */
+	/**
+	 * Hands over all singletons that do not stay. Completes when their work has ended.
+	 */
 	synchronized CompletableFuture<Void> stop() {
 		this.running = false;
 		this.retiring.clear();
@@ -247,10 +261,27 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 		return ended;
 	}
 
-	/** Lets no further run begin, as the beans that jobs need are about to stop. */
+	/**
+	 * Lets no further run begin, as the beans that jobs need are about to stop. That does
+	 * not concern the singletons that stay until the web server has finished.
+	 */
 	@SuppressWarnings("FutureReturnValueIgnored") // a release waits for the runs
 	synchronized void stopRuns() {
-		this.byName.values().forEach((singleton) -> singleton.jobs().stop());
+		this.byName.values()
+			.stream()
+			.filter((singleton) -> !this.stays.test(singleton.name()))
+			.forEach((singleton) -> singleton.jobs().stop());
+	}
+
+	/** Returns the lifecycle beans that their singletons stop, instead of Spring. */
+	synchronized Set<String> ownedBeans() {
+		return this.byName.values().stream().flatMap(Singleton::ownedBeans).collect(Collectors.toSet());
+	}
+
+	/** Returns the beans that do the work of a key; empty if these are unknown. */
+	synchronized Optional<List<String>> beansOf(String key) {
+		return Optional.ofNullable(this.tasks.contains(key) ? null : this.byName.get(key))
+			.map((singleton) -> Stream.concat(singleton.ownedBeans(), singleton.jobs().beans().stream()).toList());
 	}
 
 	/**
@@ -289,7 +320,7 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 				this.node.claims().claim(singleton.name(), singleton, Purpose.ANNOTATION);
 			}
 		}
-		else if (!this.retiring.containsKey(singleton.name())) {
+		else if (!this.retiring.containsKey(singleton.name()) && !this.stays.test(singleton.name())) {
 			this.node.claims().release(singleton.name());
 		}
 	}
@@ -354,9 +385,9 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 		}
 	}
 
-	/** Whether this member has begun to take part, and its context has not closed. */
-	synchronized boolean hasNode() {
-		return this.node != null;
+	/** Whether this member has begun to take part in a name, and has not ended that. */
+	synchronized boolean takesPart(String name) {
+		return this.node != null || this.stays.test(name);
 	}
 
 	/** See {@link SingletonJobs#yieldTo}. */
