@@ -60,9 +60,8 @@ final class Comparisons {
 	}
 
 	private String hashOf(@Nullable Object value) {
-		String small = ValueHash.of(value);
-		String hash = small.equals(ValueHash.NONE) ? QuickHash.forValues().of(value) : small;
-		if (hash.equals(ValueHash.NONE) && this.others.canRace()) {
+		String hash = QuickHash.forValues().of(value);
+		if (hash.equals(QuickHash.NONE) && this.others.canRace()) {
 			this.local.notices
 				.warnOnce("messaging.cache-put-uncompared", this.name, "A put after a miss counts as a write: cache '"
 						+ this.name
@@ -72,9 +71,11 @@ final class Comparisons {
 		return hash;
 	}
 
+	/**
+	 * The other hash, which a node of 0.1.0-M5 sends for a small value, never matches.
+	 */
 	private static boolean matches(String hash, @Nullable Object value) {
-		return !hash.equals(ValueHash.NONE) && hash
-			.equals(hash.startsWith(QuickHash.PREFIX) ? QuickHash.forValues().of(value) : ValueHash.of(value));
+		return !hash.equals(QuickHash.NONE) && hash.equals(QuickHash.forValues().of(value));
 	}
 
 	void onMessage(Comparison comparison) {

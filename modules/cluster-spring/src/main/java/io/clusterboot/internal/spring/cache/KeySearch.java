@@ -110,7 +110,7 @@ final class KeySearch {
 		}
 
 		List<Object> parts() {
-			return this.fields.equals(ValueHash.NONE) ? List.of(this.code) : List.of(this.code, this.fields);
+			return this.fields.equals(QuickHash.NONE) ? List.of(this.code) : List.of(this.code, this.fields);
 		}
 
 	}

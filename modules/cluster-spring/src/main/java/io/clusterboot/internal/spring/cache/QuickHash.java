@@ -9,46 +9,65 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.URI;
 import java.net.URL;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Currency;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.UUID;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.beans.ValueWalker;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.NativeDetector;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A hash of 64 bits for the values that are beyond {@link ValueHash}, and for the keys
- * that cannot travel. It also reads fields, but builds no text and reads each object
- * once.
+ * A hash of 64 bits of the parts that a {@link ValueWalker} finds in a cached value, or
+ * in a key that cannot travel. Members compare these hashes, so each change of a result
+ * costs loads during a rolling update.
  */
 final class QuickHash {
+
+	/** That of a value that cannot be read completely. It matches no value. */
+	static final String NONE = "";
 
 	/** Eight characters or 64 bytes count as one object. */
 	static final int MAX_OBJECTS = 2_000_000;
 
-	/** No result of {@link ValueHash} begins with it. */
-	static final String PREFIX = "~";
+	/** By it, a node of 0.1.0-M5 tells this hash from its other one. */
+	private static final String PREFIX = "~";
 
 	private static final int MAX_DEPTH = 128;
 
-	/** Further types of the JDK whose {@code toString} is their content. */
-	private static final List<Class<?>> TEXTS = List.of(URL.class, Path.class, Charset.class, BitSet.class,
-			Method.class);
+	/**
+	 * So many objects are read again wherever they occur, as a reference back to a parent
+	 * has another meaning in each place. Further ones are read once, which bounds the
+	 * time.
+	 */
+	private static final int READ_IN_EACH_PLACE = 2000;
+
+	/** The types of the JDK whose {@code toString} is their content. */
+	private static final List<Class<?>> TEXTS = List.of(CharSequence.class, Number.class, Boolean.class,
+			Character.class, TemporalAccessor.class, TemporalAmount.class, ZoneId.class, UUID.class, Currency.class,
+			Locale.class, URI.class, Class.class, URL.class, Path.class, Charset.class, BitSet.class, Method.class);
 
 	/** These fields of a lazy association, and its transient ones, hold no data. */
 	private static final Set<String> OF_SESSION = Set.of("sessionFactoryUuid", "sessionFactoryName", "readOnly",
@@ -65,6 +84,9 @@ final class QuickHash {
 
 	private long depth;
 
+	/** The number of objects with parts that were read. */
+	private int entered;
+
 	private QuickHash(boolean ofKeys) {
 		this.ofKeys = ofKeys;
 	}
@@ -78,33 +100,45 @@ final class QuickHash {
 		return new QuickHash(true);
 	}
 
-	/** Returns {@link ValueHash#NONE} for what cannot be read completely. */
+	/** Returns {@link #NONE} for what cannot be read completely. */
 	String of(@Nullable Object value) {
 		this.visited.clear();
 		this.objects = 0;
 		this.depth = 0;
+		this.entered = 0;
 		try {
 			return PREFIX + Long.toHexString(hash(value));
 		}
 		// A field is closed, or another thread changes a collection
-		catch (IllegalAccessException | RuntimeException | LinkageError ex) {
+		catch (RuntimeException | LinkageError ex) {
 			Loggers.MESSAGING.debug("Cannot compare a cached value or its key", ex);
-			return ValueHash.NONE;
+			return NONE;
 		}
 	}
 
-	private long hash(@Nullable Object value) throws IllegalAccessException {
+	private long hash(@Nullable Object value) {
 		count(1);
 		if (value instanceof String text) {
 			return ofText(text);
 		}
-		return (value != null) ? this.readers.computeIfAbsent(value.getClass(), (type) -> readerFor(value)).read(value)
-				: -1;
+		if (value == null) {
+			return -1;
+		}
+		Reader reader = this.readers.get(value.getClass());
+		if (reader == null) {
+			reader = readerFor(value);
+			this.readers.put(value.getClass(), reader);
+		}
+		return reader.read(value);
 	}
 
 	private void count(int objects) {
 		this.objects += objects;
-		if (this.objects > MAX_OBJECTS || this.depth > MAX_DEPTH) {
+		checkRoom(0);
+	}
+
+	private void checkRoom(int objects) {
+		if (this.objects + objects > MAX_OBJECTS || this.depth > MAX_DEPTH) {
 			throw new IllegalArgumentException("The value is too large");
 		}
 	}
@@ -130,41 +164,52 @@ final class QuickHash {
 			return (value) -> ofBytes(mix(name, ((ByteBuffer) value).position()),
 					((ByteBuffer) value).duplicate().rewind());
 		}
-		if (type.isArray()) {
-			return once((value) -> ofArray(name, value));
+		if (type.isArray() && type.getComponentType().isPrimitive()) {
+			return nested((value) -> ofPrimitives(name, value));
 		}
-		if (!isOfJdk(type)) {
-			List<Field> fields = fieldsOf(type);
-			return once((value) -> ofFields(name, fields, value));
+		if (!isOfJdk(type) && !type.isArray()) {
+			ValueWalker fields = ValueWalker.ofFields(fieldsOf(type));
+			return nested((value) -> inOrder(name, fields.partsOf(value)));
 		}
 		if (sample instanceof Date) {
 			return (value) -> mix(ofText(value.toString()), ((Date) value).getTime());
 		}
-		if (Stream.concat(ValueHash.TEXTS.stream(), TEXTS.stream()).anyMatch((text) -> text.isInstance(sample))) {
+		if (TEXTS.stream().anyMatch((text) -> text.isInstance(sample))) {
 			return (value) -> mix(name, ofText(value.toString()));
 		}
-		return readerForContainer(sample, name);
-	}
-
-	private Reader readerForContainer(Object sample, long name) {
-		boolean ordered = !(sample instanceof Set || sample instanceof Map)
-				|| (!this.ofKeys && sample.getClass().getSimpleName().startsWith("Linked"));
-		if (sample instanceof Collection) {
-			return once((value) -> ofElements((Collection<?>) value, ordered));
-		}
-		if (sample instanceof Map) {
-			return once((value) -> ofElements(((Map<?, ?>) value).entrySet(), ordered));
-		}
-		if (sample instanceof Map.Entry) {
-			return (value) -> mix(hash(((Map.Entry<?, ?>) value).getKey()), hash(((Map.Entry<?, ?>) value).getValue()));
-		}
-		if (sample instanceof Optional) {
-			return once((value) -> mix(name, hash(((Optional<?>) value).orElse(null))));
+		ValueWalker container = ValueWalker.ofContainer(sample);
+		if (container != null) {
+			return readerForContainer(sample, container, name);
 		}
 		if (sample instanceof Serializable) {
-			return once(this::ofSerialForm);
+			return nested(this::ofSerialForm);
 		}
-		throw new IllegalArgumentException("The content of a " + sample.getClass().getName() + " is unknown");
+		throw new IllegalArgumentException("The content of a " + type.getName() + " is unknown");
+	}
+
+	private Reader readerForContainer(Object sample, ValueWalker walker, long name) {
+		if (ValueWalker.ENTRY.equals(walker)) {
+			return (value) -> {
+				@Nullable Object[] parts = walker.partsOf(value);
+				return mix(hash(parts[0]), hash(parts[1]));
+			};
+		}
+		if (!(sample instanceof Collection || sample instanceof Map)) {
+			return nested((value) -> inOrder(name, walker.partsOf(value)));
+		}
+		boolean ordered = !(sample instanceof Set || sample instanceof Map)
+				|| (!this.ofKeys && sample.getClass().getSimpleName().startsWith("Linked"));
+		// The class counts where the elements alone could be those of another kind
+		boolean namedIfEmpty = !this.ofKeys && !(sample instanceof List);
+		boolean named = namedIfEmpty && (sample instanceof SortedSet || sample instanceof SortedMap
+				|| (ordered && !(sample instanceof Map)));
+		return nested((value) -> {
+			int size = (value instanceof Map<?, ?> map) ? map.size() : ((Collection<?>) value).size();
+			checkRoom(size);
+			@Nullable Object[] parts = walker.partsOf(value);
+			long hash = mix(ordered ? inOrder(0, parts) : inAnyOrder(parts), -1);
+			return (named || (namedIfEmpty && size == 0)) ? mix(hash, name) : hash;
+		});
 	}
 
 	private static boolean isOfJdk(Class<?> type) {
@@ -183,16 +228,22 @@ final class QuickHash {
 		return ofBytes(0, ByteBuffer.wrap(bytes.toByteArray()));
 	}
 
-	private Reader once(Reader reader) {
+	private Reader nested(Reader reader) {
 		return (value) -> {
 			Long known = this.visited.putIfAbsent(value, this.depth);
 			if (known != null) {
 				return known;
 			}
 			this.depth++;
+			this.entered++;
 			long hash = reader.read(value);
 			this.depth--;
-			this.visited.put(value, hash);
+			if (this.ofKeys || this.entered > READ_IN_EACH_PLACE) {
+				this.visited.put(value, hash);
+			}
+			else {
+				this.visited.remove(value);
+			}
 			return hash;
 		};
 	}
@@ -207,32 +258,31 @@ final class QuickHash {
 		List<Field> fields = new ArrayList<>();
 		ReflectionUtils.doWithFields(type, fields::add, (field) -> (field.getModifiers() & skipped) == 0
 				&& !(ofHibernate && OF_SESSION.contains(field.getName())));
-		fields.forEach(ReflectionUtils::makeAccessible);
 		return fields;
 	}
 
-	private long ofFields(long name, List<Field> fields, Object value) throws IllegalAccessException {
-		long hash = name;
-		for (Field field : fields) {
-			hash = mix(hash, hash(field.get(value)));
+	private long inOrder(long seed, @Nullable Object[] parts) {
+		long hash = seed;
+		for (Object part : parts) {
+			hash = mix(hash, hash(part));
 		}
 		return hash;
 	}
 
-	private long ofArray(long name, Object array) throws IllegalAccessException {
+	private long inAnyOrder(@Nullable Object[] parts) {
+		long hash = 0;
+		for (Object part : parts) {
+			hash += mix(1, hash(part));
+		}
+		return hash;
+	}
+
+	private long ofPrimitives(long name, Object array) {
 		long hash = name;
 		for (int index = 0; index < Array.getLength(array); index++) {
 			hash = mix(hash, hash(Array.get(array, index)));
 		}
 		return hash;
-	}
-
-	private long ofElements(Collection<?> elements, boolean ordered) throws IllegalAccessException {
-		long hash = 0;
-		for (Object element : elements) {
-			hash = ordered ? mix(hash, hash(element)) : hash + mix(1, hash(element));
-		}
-		return mix(hash, -1);
 	}
 
 	private long ofText(String text) {
@@ -279,12 +329,7 @@ final class QuickHash {
 				this.inside = true;
 				return object;
 			}
-			try {
-				return Long.toHexString(hash(object));
-			}
-			catch (IllegalAccessException ex) {
-				throw new IllegalArgumentException(ex);
-			}
+			return Long.toHexString(hash(object));
 		}
 
 	}
@@ -292,7 +337,7 @@ final class QuickHash {
 	@FunctionalInterface
 	private interface Reader {
 
-		long read(Object value) throws IllegalAccessException;
+		long read(Object value);
 
 	}
 

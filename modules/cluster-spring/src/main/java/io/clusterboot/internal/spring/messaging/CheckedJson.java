@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.messaging.Differences.Difference;
-import io.clusterboot.internal.spring.messaging.Differences.Part;
 import io.clusterboot.messaging.MessageCodec;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -43,7 +42,7 @@ final class CheckedJson implements MessageCodec {
 
 	private final JsonCodec codec;
 
-	private final Map<Class<?>, List<Part>> parts = new ConcurrentHashMap<>();
+	private final Map<Class<?>, Differences.Fields> fields = new ConcurrentHashMap<>();
 
 	/** Has the types of which one value has arrived, and whether that proves all. */
 	private final Map<Type, Boolean> proven = new ConcurrentHashMap<>();
@@ -126,7 +125,7 @@ final class CheckedJson implements MessageCodec {
 
 	private List<Difference> differences(Object payload, byte[] json, Type type) {
 		try {
-			return new Differences(this.codec.mapper(), this.parts).between(payload, decode(json, type));
+			return new Differences(this.codec.mapper(), this.fields).between(payload, decode(json, type));
 		}
 		catch (JacksonException ex) {
 			// The message of any other exception may have a value.

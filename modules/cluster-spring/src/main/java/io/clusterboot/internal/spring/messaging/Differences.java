@@ -4,7 +4,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +22,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty.Access;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.beans.ValueWalker;
 import org.hibernate.Hibernate;
 import org.hibernate.proxy.HibernateProxy;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +41,11 @@ import tools.jackson.databind.util.ClassUtil;
 
 import org.springframework.beans.BeanUtils;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
- * Compares a message with its decoded copy, field by field, because {@code equals} may be
- * missing or look only at an id. It skips the fields that are transient, or that the
- * application tells Jackson to ignore. An instance serves one comparison.
+ * Compares a message with its decoded copy, by the parts that a {@link ValueWalker} finds
+ * in both. It skips the fields that are transient, or that the application tells Jackson
+ * to ignore. An instance serves one comparison.
  */
 final class Differences {
 
@@ -56,34 +55,38 @@ final class Differences {
 	private final JsonMapper mapper;
 
 	/** A cache that all comparisons of a mapper share. */
-	private final Map<Class<?>, List<Part>> parts;
+	private final Map<Class<?>, Fields> fields;
 
 	private final IdentityHashMap<Object, Object> seen = new IdentityHashMap<>(4);
 
 	private final List<Difference> found = new ArrayList<>();
 
-	Differences(JsonMapper mapper, Map<Class<?>, List<Part>> parts) {
+	Differences(JsonMapper mapper, Map<Class<?>, Fields> fields) {
 		this.mapper = mapper;
-		this.parts = parts;
+		this.fields = fields;
 	}
 
 	List<Difference> between(Object sent, Object copy) {
-		compare(sent, copy, "", 0);
+		tryCompare(sent, copy);
 		return this.found;
 	}
 
 	/** Adds the step to the paths only of what differs, as that is rare. */
-	private void compare(@Nullable Object sent, @Nullable Object copy, String step, int index) {
+	private void comparePart(@Nullable Object sent, @Nullable Object copy, ValueWalker walker, int index) {
 		int before = this.found.size();
+		tryCompare(sent, copy);
+		for (int i = before; i < this.found.size(); i++) {
+			this.found.set(i, this.found.get(i).below(walker.stepTo(index), index));
+		}
+	}
+
+	private void tryCompare(@Nullable Object sent, @Nullable Object copy) {
 		try {
 			compare(sent, copy);
 		}
 		catch (RuntimeException | LinkageError ex) {
 			// Another thread changes a collection, or a native image lacks a hint.
 			Loggers.MESSAGING.debug("A part of a payload cannot be compared with its copy", ex);
-		}
-		for (int i = before; i < this.found.size(); i++) {
-			this.found.set(i, this.found.get(i).below(step, index));
 		}
 	}
 
@@ -99,24 +102,14 @@ final class Differences {
 			if (!Optional.empty().equals(present) && !(present instanceof NullNode)) {
 				this.found.add(Difference.of(sent, copy));
 			}
+			return;
 		}
-		else if (sent instanceof Optional<?> optional && copy instanceof Optional<?> other) {
-			compare(optional.orElse(null), other.orElse(null));
-		}
-		else if (sent instanceof Map<?, ?> map && copy instanceof Map<?, ?> other) {
-			compareElements(map.entrySet(), other.entrySet());
-			compareOwnFields(sent, copy);
-		}
-		else if (sent instanceof Map.Entry<?, ?> entry && copy instanceof Map.Entry<?, ?> other) {
-			compare(entry.getKey(), other.getKey(), ".key", 0);
-			compare(entry.getValue(), other.getValue());
-		}
-		else if (sent instanceof Collection<?> elements && copy instanceof Collection<?> other) {
-			compareElements(elements, other);
-			compareOwnFields(sent, copy);
-		}
-		else if (sent instanceof Object[] elements && copy instanceof Object[] other) {
-			compareElements(Arrays.asList(elements), Arrays.asList(other));
+		ValueWalker container = ValueWalker.ofContainer(sent);
+		if (container != null && container == ValueWalker.ofContainer(copy)) {
+			compareContent(sent, copy, container);
+			if (container == ValueWalker.MAP || container == ValueWalker.COLLECTION) {
+				compareOwnFields(sent, copy);
+			}
 		}
 		else if (HIBERNATE_PRESENT && sent instanceof HibernateProxy && Hibernate.isInitialized(sent)) {
 			compare(Hibernate.unproxy(sent), copy);
@@ -168,14 +161,16 @@ final class Differences {
 			return;
 		}
 		int before = this.found.size();
-		for (Part part : this.parts.computeIfAbsent(sent.getClass(),
-				(type) -> JsonCodec.inspectWriting(this.mapper, (context) -> partsOf(type, context)))) {
+		Fields fields = this.fields.computeIfAbsent(sent.getClass(),
+				(type) -> JsonCodec.inspectWriting(this.mapper, (context) -> fieldsOf(type, context)));
+		@Nullable Object[] values = fields.walker().partsOf(sent);
+		@Nullable Object[] others = fields.walker().partsOf(copy);
+		for (int i = 0; i < values.length; i++) {
+			Part part = fields.parts().get(i);
 			if (!part.mayBeCache() || !sent.equals(copy)) {
-				Object value = ReflectionUtils.getField(part.field(), sent);
-				Object other = ReflectionUtils.getField(part.field(), copy);
 				// A getter may replace null with a default, which the copy then holds.
-				compare((value == null && other != null && part.getter() != null) ? part.getter().getValue(sent)
-						: value, other, part.step(), 0);
+				comparePart((values[i] == null && others[i] != null && part.getter() != null)
+						? part.getter().getValue(sent) : values[i], others[i], fields.walker(), i);
 			}
 		}
 		if (this.found.size() > before) {
@@ -184,30 +179,32 @@ final class Differences {
 		}
 	}
 
-	private void compareElements(Collection<?> live, Collection<?> copy) {
-		Object[] sent = live.toArray();
-		if (sent.length != copy.size()) {
+	private void compareContent(Object live, Object copy, ValueWalker walker) {
+		@Nullable Object[] sent = walker.partsOf(live);
+		@Nullable Object[] copies = walker.partsOf(copy);
+		if (sent.length != copies.length) {
 			this.found.add(new Difference("", "would arrive with another number of elements", 0,
-					List.of(sent.length, copy.size())));
+					List.of(sent.length, copies.length)));
 		}
-		else if (copy instanceof Set) {
+		else if (copy instanceof Set || copy instanceof Map) {
 			Map<@Nullable Object, @Nullable Object> unmatched = new LinkedHashMap<>();
-			copy.forEach((element) -> unmatched.put(keyOf(element), element));
+			for (Object element : copies) {
+				unmatched.put(keyOf(element), element);
+			}
 			for (int i = 0; i < sent.length && !unmatched.isEmpty(); i++) {
 				if (unmatched.containsKey(keyOf(sent[i]))) {
-					compare(sent[i], unmatched.remove(keyOf(sent[i])), "[]", i);
+					comparePart(sent[i], unmatched.remove(keyOf(sent[i])), walker, i);
 				}
 				else if (!removeCopyOf(sent[i], unmatched.values())) {
 					// Further searches would take quadratic time.
-					compare(sent[i], unmatched.values().iterator().next(), "[]", i);
+					comparePart(sent[i], unmatched.values().iterator().next(), walker, i);
 					return;
 				}
 			}
 		}
 		else {
-			Object[] copies = copy.toArray();
 			for (int i = 0; i < sent.length; i++) {
-				compare(sent[i], copies[i], "[]", i);
+				comparePart(sent[i], copies[i], walker, i);
 			}
 		}
 	}
@@ -231,7 +228,7 @@ final class Differences {
 	}
 
 	/** Returns the fields of a class that have to arrive. */
-	private static List<Part> partsOf(Class<?> type, SerializationContext context) {
+	private static Fields fieldsOf(Class<?> type, SerializationContext context) {
 		BeanDescription bean = context.introspectBeanDescription(context.constructType(type));
 		Set<String> ignored = new HashSet<>();
 		AnnotationIntrospector annotations = context.getAnnotationIntrospector();
@@ -263,13 +260,13 @@ final class Differences {
 			Field field = member.getAnnotated();
 			String name = field.getName();
 			if (!member.isTransient() && !name.contains("$") && !ignored.contains(stem(name))
-					&& field.trySetAccessible()) {
+					&& ValueWalker.canRead(field)) {
 				AnnotatedMember getter = getters.get(stem(name));
 				boolean value = Modifier.isFinal(field.getModifiers()) && BeanUtils.isSimpleValueType(field.getType());
-				parts.add(new Part(field, getter, "." + name, getter == null && !value));
+				parts.add(new Part(field, getter, getter == null && !value));
 			}
 		}
-		return parts;
+		return new Fields(ValueWalker.ofFields(parts.stream().map(Part::field).toList()), parts);
 	}
 
 	/** The fields of Hibernate's proxy are no content. */
@@ -283,8 +280,12 @@ final class Differences {
 		return name.replaceFirst("^(get|set|is)(?=\\p{Lu})", "").toLowerCase(Locale.ROOT);
 	}
 
+	/** The fields of a class that have to arrive, in the order of their walker. */
+	record Fields(ValueWalker walker, List<Part> parts) {
+	}
+
 	/** A field that may be a cache counts only if {@code equals} sees a difference. */
-	record Part(Field field, @Nullable AnnotatedMember getter, String step, boolean mayBeCache) {
+	record Part(Field field, @Nullable AnnotatedMember getter, boolean mayBeCache) {
 	}
 
 	/**

@@ -179,7 +179,7 @@ class SharedCacheTests {
 		for (Replica replica : List.of(this.one, this.two)) {
 			replica.load("other", "unchanged");
 			replica.missAndPut(plainKey, 1);
-			replica.missAndPut("large", new byte[ValueHash.MAX_LENGTH + 1]);
+			replica.missAndPut("large", new byte[1 << 20]);
 			replica.member.assumptions.add(Assumption.PUT_IS_LOAD);
 			replica.missAndPut("closed", new Object());
 		}

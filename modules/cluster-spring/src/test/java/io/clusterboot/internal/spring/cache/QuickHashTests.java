@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.DayOfWeek;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.GregorianCalendar;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
@@ -26,15 +29,16 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link ValueHash}. */
-class ValueHashTests {
+/** Tests for {@link QuickHash}. */
+class QuickHashTests {
 
 	private static List<Object> values() {
 		return List.of("1", 1, 1L, new BigDecimal("1.0"), new BigDecimal("1.00"), new byte[] { 1 }, new int[] { 1 },
 				DayOfWeek.MONDAY, Instant.EPOCH, new UUID(0, 1), Optional.of(1), Optional.empty(), List.of(1, 2),
 				List.of(2, 1), List.of("1, 2"), Set.of(1, 2), new LinkedHashSet<>(List.of(1, 2)),
 				new LinkedHashSet<>(List.of(2, 1)), Map.of(1, 2), Map.of(2, 1),
-				new HashMap<>(Collections.singletonMap(1, null)), order(1), order(2));
+				new HashMap<>(Collections.singletonMap(1, null)), order(1), order(2), List.of(), Set.of(), Map.of(),
+				new ArrayDeque<>(List.of(1, 2)), new TreeSet<>(Set.of(1, 2)), new TreeMap<>(Map.of(1, 2)));
 	}
 
 	private static Order order(int amount) {
@@ -45,9 +49,9 @@ class ValueHashTests {
 
 	@Test
 	void isTheSameOnlyForTheSameContent() {
-		List<String> hashes = values().stream().map(ValueHash::of).toList();
-		assertThat(hashes).doesNotContain(ValueHash.NONE, ValueHash.of(null)).doesNotHaveDuplicates();
-		assertThat(values()).map(ValueHash::of).containsExactlyElementsOf(hashes);
+		List<String> hashes = values().stream().map(QuickHashTests::hashOf).toList();
+		assertThat(hashes).doesNotContain(QuickHash.NONE, hashOf(null)).doesNotHaveDuplicates();
+		assertThat(values()).map(QuickHashTests::hashOf).containsExactlyElementsOf(hashes);
 	}
 
 	@Test
@@ -57,33 +61,50 @@ class ValueHashTests {
 			deep = List.of(deep);
 		}
 		for (Object value : List.of(List.of(new Object()), Thread.currentThread(), deep,
-				Collections.nCopies(10 * ValueHash.MAX_OBJECTS, 1))) {
-			assertThat(ValueHash.of(value)).isEqualTo(ValueHash.NONE);
+				Collections.nCopies(10 * QuickHash.MAX_OBJECTS, 1))) {
+			assertThat(hashOf(value)).isEqualTo(QuickHash.NONE);
 		}
 	}
 
 	@Test
-	void quickHashIsTheSameOnlyForTheSameContent() {
-		List<String> hashes = values().stream()
-			.filter((value) -> !(value instanceof List))
-			.map(QuickHash.forValues()::of)
-			.toList();
-		assertThat(hashes).doesNotContain(ValueHash.NONE).doesNotHaveDuplicates();
-		assertThat(values()).map(QuickHash.forValues()::of).containsAll(hashes);
-		assertThat(List.of(new Object(), Collections.nCopies(10 * QuickHash.MAX_OBJECTS, 1)))
-			.map(QuickHash.forValues()::of)
-			.containsOnly(ValueHash.NONE);
+	void tellsToWhichParentAnObjectThatOccursTwiceBelongs() {
+		Order one = order(1);
+		Order two = order(1);
+		two.lines.add(new Line(two, 2));
+		assertThat(hashOf(List.of(one, two, one.lines.get(0))))
+			.isNotEqualTo(hashOf(List.of(one, two, two.lines.get(0))));
 	}
 
 	@Test
-	void quickHashReadsThePlainValuesOfTheJdk() throws Exception {
-		List<String> hashes = quickHashesOfJdkValues(1);
-		assertThat(hashes).doesNotContain(ValueHash.NONE)
-			.isEqualTo(quickHashesOfJdkValues(1))
-			.doesNotContainAnyElementsOf(quickHashesOfJdkValues(2));
+	void readsAValueInWhichEachObjectOccursManyTimes() {
+		Object shared = 1;
+		for (int depth = 0; depth < 100; depth++) {
+			shared = List.of(shared, shared);
+		}
+		assertThat(hashOf(shared)).isNotEqualTo(QuickHash.NONE);
 	}
 
-	private static List<String> quickHashesOfJdkValues(int number) throws Exception {
+	@Test
+	void isThatOfTheReleaseForCommonValuesAndForKeys() {
+		assertThat(hashOf(List.of("a", 1, Set.of(2L), Map.of("b", Optional.of(Instant.EPOCH)), new String[] { "c" },
+				new int[] { 3 }, List.of())))
+			.isEqualTo("~763dd4ef74908502");
+		assertThat(QuickHash.forKeys().of(List.of(Set.of(), new LinkedHashSet<>(List.of(1))))).isEqualTo("~bd1d946d66f51445");
+	}
+
+	private static String hashOf(Object value) {
+		return QuickHash.forValues().of(value);
+	}
+
+	@Test
+	void readsThePlainValuesOfTheJdk() throws Exception {
+		List<String> hashes = hashesOfJdkValues(1);
+		assertThat(hashes).doesNotContain(QuickHash.NONE)
+			.isEqualTo(hashesOfJdkValues(1))
+			.doesNotContainAnyElementsOf(hashesOfJdkValues(2));
+	}
+
+	private static List<String> hashesOfJdkValues(int number) throws Exception {
 		byte[] bytes = { 127, 0, 0, (byte) number };
 		return Stream
 			.of(Pattern.compile("a", number), new SecretKeySpec(bytes, "AES"), ByteBuffer.wrap(bytes),
