@@ -89,7 +89,8 @@ class QuickHashTests {
 		assertThat(hashOf(List.of("a", 1, Set.of(2L), Map.of("b", Optional.of(Instant.EPOCH)), new String[] { "c" },
 				new int[] { 3 }, List.of())))
 			.isEqualTo("~763dd4ef74908502");
-		assertThat(QuickHash.forKeys().of(List.of(Set.of(), new LinkedHashSet<>(List.of(1))))).isEqualTo("~bd1d946d66f51445");
+		assertThat(QuickHash.forKeys().of(List.of(Set.of(), new LinkedHashSet<>(List.of(1)))))
+			.isEqualTo("~bd1d946d66f51445");
 	}
 
 	private static String hashOf(Object value) {
