@@ -241,15 +241,15 @@ final class EntityProcess implements Placement.Output, RangeGate.Output, RunSche
 			}
 		}
 		else if (this.type.statistics().runs() != null && this.retireAt == Long.MAX_VALUE) {
-			this.mailboxes.allowRuns(false, now());
 			this.placement.stop(now());
-			// the web server finishes its requests meanwhile
+			// the web server finishes its requests meanwhile, and runs may continue
 			this.retireAt = now() + this.simulation.random.nextInt(2) * 3000L;
 		}
 		else if (this.retireAt != Long.MAX_VALUE && now() < this.retireAt) {
 			wake();
 		}
 		else if (this.openCalls > 0 || !this.placement.isRetired()) {
+			this.mailboxes.allowRuns(false, now());
 			this.placement.retire(8000, now());
 			wake();
 		}
@@ -327,7 +327,8 @@ final class EntityProcess implements Placement.Output, RangeGate.Output, RunSche
 		String id = turn.mailbox().id();
 		turn.interruptWith(() -> after(random.nextInt(1400), () -> end(turn)));
 		if (turn.kind() == Turn.Kind.CALL && turn.call() instanceof ScheduledRun) {
-			require(this.retireAt == Long.MAX_VALUE, "a run begins after the stop", id);
+			require(this.retireAt == Long.MAX_VALUE || this.placement.isLastResort(),
+					"a run begins after the stop, although there is a successor", id);
 			this.simulation.runs.computeIfAbsent(id, (first) -> new ArrayList<>()).add(wallTime().toEpochMilli());
 			after(this.simulation.runMs, () -> end(turn));
 			return;
