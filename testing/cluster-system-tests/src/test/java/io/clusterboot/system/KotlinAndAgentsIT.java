@@ -91,17 +91,18 @@ class KotlinAndAgentsIT {
 					.withProperty("spring.main.web-application-type", "reactive"));
 			fleet.startAndAgree();
 			List<String> followed = List.of("controller", "launch", "runBlocking", "flow", "operator in a controller",
-					"flow operator with the element");
+					"flow operator with the element", "mono with the element");
 			List<String> results = new ArrayList<>();
 			List<String> events = new ArrayList<>();
 			for (String name : followed) {
 				results.add(name + ": rolled back, done");
 				events.addAll(Collections.nCopies(EVENTS_OF_A_TRANSACTION, name));
 			}
-			results.addAll(List.of("operator: refused, refused", "flow operator: refused, refused",
-					"suspending flow: refused, refused", "unrelated to a function: done",
-					"unrelated to an operator: refused", "declared as unrelated: done", "lock is kept: true"));
-			events.addAll(List.of("unrelated", "declared", "last"));
+			results.addAll(List.of("mono: refused, refused", "operator: refused, refused",
+					"flow operator: refused, refused", "suspending flow: refused, refused",
+					"unrelated to a function: done", "unrelated to a mono: done", "unrelated to an operator: refused",
+					"declared as unrelated: done", "lock is kept: true"));
+			events.addAll(List.of("unrelated", "on a plain thread", "declared", "last"));
 			Fleet.until(() -> Shop.send(sender, "POST", "/orders/greeting", "").statusCode() == 200
 					&& received(receiver).contains("greeting"), TIMEOUT, () -> "the receiver has subscribed");
 			assertThat(Shop.send(sender, "GET", "/orders", "").body().lines()).containsExactlyElementsOf(results);

@@ -5,6 +5,8 @@ import io.clusterboot.spring.ClusterWide
 import java.time.Duration
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.CopyOnWriteArrayList
+import kotlin.coroutines.CoroutineContext
+import kotlin.coroutines.EmptyCoroutineContext
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
@@ -16,6 +18,7 @@ import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.future.await
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.reactor.awaitSingle
+import kotlinx.coroutines.reactor.mono
 import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.withContext
 import org.springframework.context.ApplicationEventPublisher
@@ -76,6 +79,9 @@ class Transactions {
 	@Transactional
 	suspend fun suspendingAndFlowing(work: suspend () -> Unit): Flow<Int> = flowOf(work)
 
+	@Transactional
+	fun built(context: CoroutineContext, work: suspend () -> Unit): Mono<Unit> = mono(context) { work() }
+
 	@Transactional(propagation = Propagation.SUPPORTS)
 	suspend fun none(work: suspend () -> Unit) = work()
 
@@ -125,10 +131,15 @@ class OrdersController(
 		report("flow") { withoutElement { transactions.flowing(it).collect() } },
 		report("operator in a controller") { work -> operator.executeAndAwait { work() } },
 		report("flow operator with the element") { flowOf(it).transactional(operator, PropagationContextElement()).collect() },
+		report("mono with the element") { transactions.built(PropagationContextElement(), it).awaitSingle() },
+		report("mono") { transactions.built(EmptyCoroutineContext, it).awaitSingle() },
 		report("operator") { work -> withoutElement { operator.executeAndAwait { work() } } },
 		report("flow operator") { flowOf(it).transactional(operator).collect() },
 		report("suspending flow") { transactions.suspendingAndFlowing(it).collect() },
 		"unrelated to a function: " + duringRollback({ transactions.suspending(it) }) { publish("unrelated") },
+		"unrelated to a mono: " + duringRollback({ transactions.built(EmptyCoroutineContext, it).awaitSingle() }) {
+			CompletableFuture.runAsync({ publish("on a plain thread") }, { Thread(it).start() }).await()
+		},
 		"unrelated to an operator: " + duringRollback({ work -> operator.executeAndAwait { work() } }) { publish("refused") },
 		"declared as unrelated: " + duringRollback({ work -> operator.executeAndAwait { work() } }) {
 			transactions.none { publish("declared") }

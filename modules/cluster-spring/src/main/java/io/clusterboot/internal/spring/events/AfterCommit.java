@@ -53,7 +53,7 @@ final class AfterCommit {
 		}
 		throw new IllegalStateException("The @ClusterWide event " + type.getName() + " was not published, because it "
 				+ "may belong to an open reactive transaction that this code cannot see. In Kotlin, replace "
-				+ "TransactionalOperator by @Transactional on a suspend function that returns no Flow, or add "
+				+ "TransactionalOperator and mono {} by @Transactional on a suspend function that returns no Flow, or add "
 				+ "PropagationContextElement() to the context of the coroutine. Wrap a transactional pipeline that is "
 				+ "assembled during the start in Mono.defer. If the event belongs to no transaction, publish it in a "
 				+ "reactive one with the propagation SUPPORTS");

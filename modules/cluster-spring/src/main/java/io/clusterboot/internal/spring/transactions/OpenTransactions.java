@@ -1,6 +1,5 @@
 package io.clusterboot.internal.spring.transactions;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -12,35 +11,60 @@ import java.util.WeakHashMap;
  */
 public final class OpenTransactions {
 
+	private static final String COROUTINES = "kotlinx.coroutines.";
+
 	/** The keys are weak, because a transaction may be abandoned without an end. */
-	private final Map<Object, Transaction> byExecution = new WeakHashMap<>();
+	private final Map<Object, Open> byExecution = new WeakHashMap<>();
 
 	private volatile boolean any;
 
-	synchronized void onBegin(Object execution) {
-		this.byExecution.put(execution, new Transaction(false, null));
+	synchronized void onBegin(Object execution, Unseen where) {
+		this.byExecution.put(execution, new Open(new Transaction(false, null), where));
 		this.any = true;
 	}
 
 	void onEnd(Object execution, int status) {
-		Transaction ended;
+		Open ended;
 		synchronized (this) {
 			ended = this.byExecution.remove(execution);
 			this.any = !this.byExecution.isEmpty();
 		}
 		if (ended != null) {
-			ended.complete(status);
+			ended.standIn().complete(status);
 		}
 	}
 
-	/** Returns one stand-in for each, which ends with it and is never current. */
+	/**
+	 * Returns a stand-in for each one in which the current thread may run. It ends with
+	 * its transaction, and is never current.
+	 */
 	public List<Transaction> all() {
 		if (!this.any) {
 			return List.of();
 		}
 		synchronized (this) {
-			return new ArrayList<>(this.byExecution.values());
+			boolean ofCoroutines = isOfCoroutines(Thread.currentThread());
+			return this.byExecution.values()
+				.stream()
+				.filter((open) -> ofCoroutines || open.where() == Unseen.ANYWHERE)
+				.map(Open::standIn)
+				.toList();
 		}
+	}
+
+	/** The workers of the dispatchers have a class of their own, the timer a name. */
+	private static boolean isOfCoroutines(Thread thread) {
+		return thread.getClass().getName().startsWith(COROUTINES) || thread.getName().startsWith(COROUTINES);
+	}
+
+	/** Where the code of a transaction may fail to see it. */
+	enum Unseen {
+
+		NOWHERE, ON_THREADS_OF_COROUTINES, ANYWHERE
+
+	}
+
+	private record Open(Transaction standIn, Unseen where) {
 	}
 
 }

@@ -1,9 +1,10 @@
 package io.clusterboot.internal.spring.transactions;
 
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.spring.transactions.OpenTransactions.Unseen;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
@@ -114,26 +115,23 @@ public final class ReactiveTransactions {
 	}
 
 	private record Listener(OpenTransactions open,
-			Predicate<String> mayLackElement) implements TransactionExecutionListener {
+			Function<String, Unseen> withoutElement) implements TransactionExecutionListener {
 
 		static void addTo(Object candidate, OpenTransactions open, @Nullable ClassLoader loader) {
 			if (candidate instanceof ReactiveTransactionManager) {
-				TransactionObserver.addListener(candidate, new Listener(open,
-						COROUTINES_PRESENT ? TransactionalCoroutines.mayLackElement(loader) : (name) -> false));
+				TransactionObserver.addListener(candidate, new Listener(open, COROUTINES_PRESENT
+						? TransactionalCoroutines.withoutElement(loader) : (name) -> Unseen.NOWHERE));
 			}
 		}
 
 		@Override
 		public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
-			if (failure == null && !execution.isReadOnly() && mayBeUnseen(execution)) {
-				this.open.onBegin(execution);
+			// A pipeline that is older than automatic propagation has no context here
+			Unseen where = (Hooks.isAutomaticContextPropagationEnabled() && haveContext())
+					? this.withoutElement.apply(execution.getTransactionName()) : Unseen.ANYWHERE;
+			if (failure == null && !execution.isReadOnly() && where != Unseen.NOWHERE) {
+				this.open.onBegin(execution, where);
 			}
-		}
-
-		/** A pipeline that is older than automatic propagation has no context here. */
-		private boolean mayBeUnseen(TransactionExecution execution) {
-			return !Hooks.isAutomaticContextPropagationEnabled() || !haveContext()
-					|| this.mayLackElement.test(execution.getTransactionName());
 		}
 
 		@Override

@@ -1,10 +1,12 @@
 package io.clusterboot.internal.spring.transactions;
 
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.spring.transactions.OpenTransactions.Unseen;
 import kotlin.coroutines.Continuation;
 import kotlin.coroutines.CoroutineContext;
 import kotlin.coroutines.intrinsics.IntrinsicsKt;
@@ -12,6 +14,7 @@ import kotlinx.coroutines.flow.Flow;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
 import reactor.core.publisher.Hooks;
 
 import org.springframework.aop.Advisor;
@@ -70,24 +73,29 @@ public final class TransactionalCoroutines {
 	}
 
 	/**
-	 * Returns which transactions may run a coroutine without the element. Spring tells
-	 * only their names, which are those of the methods for {@code @Transactional}.
-	 * Nothing shows what a {@code TransactionalOperator} runs.
+	 * Returns where a transaction may run a coroutine without the element. Spring tells
+	 * only its name, which is that of the method for {@code @Transactional}. Nothing
+	 * shows what a {@code TransactionalOperator} runs.
 	 */
-	static Predicate<String> mayLackElement(@Nullable ClassLoader loader) {
-		return new ConcurrentLruCache<String, Boolean>(CACHED_NAMES,
-				(name) -> !namesMethodWithElement(name, loader))::get;
+	static Function<String, Unseen> withoutElement(@Nullable ClassLoader loader) {
+		return new ConcurrentLruCache<String, Unseen>(CACHED_NAMES, (name) -> withoutElement(name, loader))::get;
 	}
 
-	private static boolean namesMethodWithElement(String name, @Nullable ClassLoader loader) {
+	private static Unseen withoutElement(String name, @Nullable ClassLoader loader) {
 		int dot = name.lastIndexOf('.');
 		if (dot < 0 || !ClassUtils.isPresent(name.substring(0, dot), loader)) {
-			return false;
+			return Unseen.ANYWHERE;
 		}
-		Class<?> type = ClassUtils.resolveClassName(name.substring(0, dot), loader);
-		return Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
+		List<Method> methods = Stream
+			.of(ReflectionUtils.getAllDeclaredMethods(ClassUtils.resolveClassName(name.substring(0, dot), loader)))
 			.filter((method) -> method.getName().equals(name.substring(dot + 1)))
-			.noneMatch(TransactionalCoroutines::suspendsAndReturnsFlow);
+			.toList();
+		if (methods.stream().anyMatch(TransactionalCoroutines::suspendsAndReturnsFlow)) {
+			return Unseen.ANYWHERE;
+		}
+		// The builders of a Mono and a Flux start a coroutine in a new context
+		return methods.stream().anyMatch((method) -> Publisher.class.isAssignableFrom(method.getReturnType()))
+				? Unseen.ON_THREADS_OF_COROUTINES : Unseen.NOWHERE;
 	}
 
 	/** Spring collects such a flow in a new context. */
