@@ -4,7 +4,6 @@ import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.util.Set;
 
-import io.clusterboot.internal.spring.beans.WrappingAdvice;
 import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -55,12 +54,7 @@ final class CacheCall {
 		}
 	}
 
-	private record Marking(MethodInterceptor interceptor, boolean reactive) implements WrappingAdvice {
-
-		@Override
-		public WrappingAdvice around(MethodInterceptor other) {
-			return new Marking(other, this.reactive);
-		}
+	private record Marking(MethodInterceptor interceptor, boolean reactive) implements MethodInterceptor {
 
 		@Override
 		public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {

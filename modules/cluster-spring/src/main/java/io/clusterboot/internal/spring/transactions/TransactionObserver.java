@@ -2,8 +2,6 @@ package io.clusterboot.internal.spring.transactions;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +25,6 @@ public final class TransactionObserver implements TransactionExecutionListener {
 	private static final ThreadLocal<@Nullable Synchronization> CURRENT = new ThreadLocal<>();
 
 	private static final ThreadLocal<@Nullable Transaction> COMPLETING = new ThreadLocal<>();
-
-	private static final ThreadLocal<@Nullable Watcher> WATCHER = new ThreadLocal<>();
-
-	private static final AtomicLong unnamedReactiveRollbacks = new AtomicLong();
-
-	private static volatile Consumer<TransactionExecution> onUnwatchedRollback = (execution) -> {
-	};
 
 	private TransactionObserver() {
 	}
@@ -67,21 +58,6 @@ public final class TransactionObserver implements TransactionExecutionListener {
 				}
 			}
 		}
-	}
-
-	/** Sets or removes what is notified of the observed transactions of this thread. */
-	public static void watch(@Nullable Watcher watcher) {
-		WATCHER.set(watcher);
-	}
-
-	/** Sets what runs when a writing transaction without a watcher has rolled back. */
-	public static void watchOtherThreads(Consumer<TransactionExecution> onRollback) {
-		onUnwatchedRollback = onRollback;
-	}
-
-	/** Counts the observed rollbacks of {@code TransactionalOperator}s. */
-	public static long unnamedReactiveRollbacks() {
-		return unnamedReactiveRollbacks.get();
 	}
 
 	static @Nullable Transaction current() {
@@ -121,54 +97,16 @@ public final class TransactionObserver implements TransactionExecutionListener {
 		if (execution instanceof DefaultTransactionStatus status && status.isNewSynchronization()) {
 			register(true).resume();
 		}
-		Watcher watcher = WATCHER.get();
-		if (watcher != null) {
-			watcher.onBegin(execution);
-		}
 	}
 
 	@Override
 	public void afterCommit(TransactionExecution execution, @Nullable Throwable failure) {
 		COMPLETING.remove();
-		if (failure != null) {
-			afterRollback(execution, failure);
-		}
-	}
-
-	@Override
-	public void beforeRollback(TransactionExecution execution) {
-		Watcher watcher = WATCHER.get();
-		if (watcher != null && !(execution instanceof ReactiveTransaction)) {
-			watcher.beforeRollback();
-		}
 	}
 
 	@Override
 	public void afterRollback(TransactionExecution execution, @Nullable Throwable failure) {
-		Watcher watcher = WATCHER.get();
-		boolean reactive = execution instanceof ReactiveTransaction;
-		if (reactive && execution.getTransactionName().isEmpty()) {
-			unnamedReactiveRollbacks.incrementAndGet();
-		}
-		else if (!reactive && watcher != null) {
-			watcher.onRollback(execution);
-		}
-		else if (!execution.isReadOnly()) {
-			onUnwatchedRollback.accept(execution);
-		}
 		COMPLETING.remove();
-	}
-
-	/** A name is that of the class and the method, or empty as for a template. */
-	public interface Watcher {
-
-		void onBegin(TransactionExecution execution);
-
-		/** Precedes {@link #onRollback}, and the savepoint of a nested transaction. */
-		void beforeRollback();
-
-		void onRollback(TransactionExecution execution);
-
 	}
 
 	/**
