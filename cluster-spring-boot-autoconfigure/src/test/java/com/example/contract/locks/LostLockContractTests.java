@@ -60,7 +60,7 @@ class LostLockContractTests {
 
 	@Test
 	void aLockThatOutlivesItsTransactionRollsItBack() {
-		start("clusterboot.locks.check-open-locks=true");
+		start();
 		List<ClusterLock> open = new ArrayList<>();
 		assertThatExceptionOfType(ConcurrentModificationException.class)
 			.isThrownBy(() -> transaction().executeWithoutResult((status) -> {
@@ -72,9 +72,9 @@ class LostLockContractTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "property", "closeNow", "readOnly" })
+	@ValueSource(strings = { "closeNow", "readOnly" })
 	void aTransactionThatTheLockDoesNotGuardCommits(String way) {
-		start("clusterboot.locks.check-open-locks=" + !way.equals("property"));
+		start();
 		try (ClusterLock lock = acquire()) {
 			TransactionTemplate transaction = transaction();
 			transaction.setReadOnly(way.equals("readOnly"));
@@ -91,7 +91,7 @@ class LostLockContractTests {
 	@Test
 	void aHolderThatHasFoundItsLockInDoubtRecordsItsProgress() {
 		this.members.start(Object.class);
-		start("clusterboot.locks.check-open-locks=true");
+		start();
 		try (ClusterLock lock = acquire()) {
 			this.member.getBean(Cluster.class).leave().join();
 			Members.await(() -> !lock.isHeld());
@@ -126,6 +126,10 @@ class LostLockContractTests {
 			fastest = Math.min(fastest, System.nanoTime() - start);
 		}
 		return fastest;
+	}
+
+	private void start() {
+		start("clusterboot.enabled=true");
 	}
 
 	private void start(String property) {

@@ -16,8 +16,7 @@ import java.time.Duration;
  * {@code LockRegistry} that is still open at the commit, as when you take it around a
  * transaction whose manager is a bean. But a transaction that begins after the loss has
  * interrupted the thread, or after {@link #isHeld} has returned false, commits, so that
- * you can record the failure. If your open locks do not guard what the transactions
- * write, set {@code clusterboot.locks.check-open-locks=false}.
+ * you can record the failure.
  * <p>
  * The watchdog reports a lock as slow if it is held for longer than
  * {@code clusterboot.watchdog.warn-after}. That time starts again with each call of

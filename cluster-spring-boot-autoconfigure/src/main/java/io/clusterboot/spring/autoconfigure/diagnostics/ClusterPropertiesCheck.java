@@ -213,13 +213,9 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 			ContactPointProperties contactPoints, KubernetesProperties kubernetes, ClusterJdbcProperties jdbc,
 			List<String> preferredNetworks, ClusterCacheProperties cache, ClusterBucket4jProperties bucket4j,
 			ClusterWebSocketProperties websocket, ClusterEntityProperties entities, ClusterWatchdogProperties watchdog,
-			ClusterReadinessProperties readiness, Locks locks, ReplicaReportProperties replicaReport,
-			Transactions transactions) {
+			ClusterReadinessProperties readiness, Locks locks, ReplicaReportProperties replicaReport) {
 
-		private record Transactions(boolean reactorHook, boolean callbacksDiscardEntities) {
-		}
-
-		private record Locks(boolean transactionAware, boolean checkOpenLocks, Duration deadlockTimeout) {
+		private record Locks(boolean transactionAware, Duration deadlockTimeout) {
 		}
 
 		private record Switch(boolean enabled) {

@@ -20,7 +20,17 @@ final class RemovedPropertiesCheck implements ApplicationContextInitializer<Conf
 			"Set clusterboot.leave-timeout for the steps of the node itself, "
 					+ "and clusterboot.shutdown-work-timeout for running work",
 			"clusterboot.events.strict-content",
-			"Delete it, because an event that would arrive changed is always refused");
+			"Delete it, because an event that would arrive changed is always refused",
+			"clusterboot.transactions.callbacks-discard-entities",
+			"Delete it, and set mirrorsDatabase = false in the @ClusterEntity of each entity that a rollback must not discard",
+			"clusterboot.transactions.reactor-hook",
+			"Delete it. If it was true, set spring.reactor.context-propagation=auto",
+			"clusterboot.locks.check-open-locks",
+			"Delete it, and repeat a transaction that rolls back because its thread has lost a lock",
+			"clusterboot.save-entities-early",
+			"Delete it, and let an entity save in its call what a task at the shutdown needs",
+			"clusterboot.shutdown-task-wait",
+			"Delete it. A plain pool gets 5 s, so run longer tasks on a ThreadPoolTaskExecutor");
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {

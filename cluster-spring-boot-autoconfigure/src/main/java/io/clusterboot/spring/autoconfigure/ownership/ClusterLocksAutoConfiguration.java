@@ -66,9 +66,7 @@ public final class ClusterLocksAutoConfiguration {
 					};
 			locks.useTransactions(() -> TransactionLocks.of(Transaction.ofThread(), check),
 					() -> TransactionLocks.of(Transaction.current(), check), timeout);
-			if (binder.bind("clusterboot.locks.check-open-locks", Boolean.class).orElseGet(() -> true)) {
-				locks.onOpened(OpenLocks.listener(context.getAutowireCapableBeanFactory()));
-			}
+			locks.onOpened(OpenLocks.listener(context.getAutowireCapableBeanFactory()));
 		}
 	}
 

@@ -44,4 +44,17 @@ class RemovedPropertiesCheckTests {
 			.withMessageContainingAll("clusterboot.events.strict-content: ", "always refused");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "transactions.callbacks-discard-entities, false, mirrorsDatabase",
+			"transactions.reactor-hook, true, spring.reactor.context-propagation",
+			"locks.check-open-locks, false, repeat a transaction", "save-entities-early, false, save in its call",
+			"shutdown-task-wait, 0, ThreadPoolTaskExecutor" })
+	void aSwitchForAGuessFailsTheStartAndNamesTheRemedy(String name, String value, String remedy) {
+		SpringApplicationBuilder application = new SpringApplicationBuilder(Object.class).web(WebApplicationType.NONE)
+			.bannerMode(Banner.Mode.OFF);
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> application.run("--clusterboot." + name + "=" + value).close())
+			.withMessageContainingAll("clusterboot." + name + ": has been removed", remedy);
+	}
+
 }
