@@ -188,7 +188,7 @@ public final class ClusterEntitiesAutoConfiguration {
 			Binder binder = Binder.get(context.getEnvironment());
 			return new ScheduledRunsLifecycle(node, guard, context,
 					WorkTimeout.of(shutdown.shutdownWorkTimeout(),
-							(name) -> binder.bind(name, Duration.class).orElse(null), context.getBeanFactory()),
+							(name) -> binder.bind(name, Duration.class).orElse(null)),
 					!leaveTimeout(shutdown).isZero());
 		}
 

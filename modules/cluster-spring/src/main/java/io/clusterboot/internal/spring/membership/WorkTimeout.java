@@ -9,8 +9,6 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-
 /**
  * The time that running work gets when its application stops, with or without a cluster:
  * {@code clusterboot.shutdown-work-timeout}, or else the longest time that the properties
@@ -44,12 +42,6 @@ public final class WorkTimeout {
 				Objects.requireNonNullElse(properties.apply("spring.task.execution.shutdown.await-termination-period"),
 						Duration.ZERO));
 		return () -> ofProperties;
-	}
-
-	/** Returns the same time, which no bean changes. */
-	public static Supplier<Duration> of(@Nullable Duration configured, Function<String, @Nullable Duration> properties,
-			ConfigurableListableBeanFactory beans) {
-		return of(configured, properties);
 	}
 
 	private static Duration longest(Duration... times) {
