@@ -51,15 +51,14 @@ class ArchitectureTests {
 			.check(SPRING_CLASSES);
 	}
 
-	/** What they open belongs to the application, to Ehcache or to Reactor. */
+	/** What they open belongs to the application or to Ehcache. */
 	@Test
 	void onlyTheseClassesBypassAccessChecksWithoutSpringInternal() {
 		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
 				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
-			.isSubsetOf("SpringInternal", "CacheProviders", "Differences", "EntityCaching", "EntityTransactions",
-					"ExceptionClass", "HiddenValues", "HostedMethod", "Invocation", "JobProxies", "JoiningOperators",
-					"KeyCodec", "MessageReceiver", "QuickHash", "ReactiveCall", "ScheduledMethod", "Snapshot",
-					"ValueHash");
+			.isSubsetOf("SpringInternal", "CacheProviders", "EntityTransactions", "ExceptionClass", "HiddenValues",
+					"HostedMethod", "Invocation", "JobProxies", "KeyCodec", "MessageReceiver", "ReactiveCall",
+					"ScheduledMethod", "ValueWalker");
 	}
 
 	@Test
@@ -71,14 +70,26 @@ class ArchitectureTests {
 	@Test
 	void onlyTheseClassesReadTheStack() {
 		assertThat(classesThatAccess("java\\.lang\\.StackWalker\\.getInstance|.*\\.getStackTrace"))
-			.isSubsetOf("ApplicationLaunch", "EntityCode", "MixedGrpcFailureAnalyzer");
+			.isSubsetOf("ApplicationLaunch", "MixedGrpcFailureAnalyzer");
 	}
 
-	/** One runs only at build time, the others only for caches. */
+	@Test
+	void readsNoThreadDump() {
+		assertThat(classesThatAccess(".*\\.(getAllStackTraces|dumpAllThreads|getThreadInfo)")).isEmpty();
+	}
+
+	@Test
+	void installsNoHookOfItsOwnOnReactor() {
+		assertThat(classesThatAccess(
+				"reactor\\.core\\.(publisher\\.Hooks\\.on\\w+|scheduler\\.Schedulers\\.(on|add|set)\\w+)"))
+			.isEmpty();
+	}
+
+	/** One runs only at build time, the other only for caches. */
 	@Test
 	void onlyTheseClassesUseLibrariesThatSpringRepackages() {
 		assertThat(classesThatAccess("org\\.springframework\\.(asm|cglib|objenesis)\\..*"))
-			.isSubsetOf("EntityAotProcessor", "EntityCaching", "CacheManagerPostProcessor");
+			.isSubsetOf("EntityAotProcessor", "CacheManagerPostProcessor");
 	}
 
 	/** Returns the names of the top-level classes that access a method or a field. */
