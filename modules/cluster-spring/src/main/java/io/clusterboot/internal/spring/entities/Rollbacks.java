@@ -26,15 +26,14 @@ import org.springframework.web.context.request.RequestContextHolder;
  * lasts from its beginning to its rollback. Such transactions are numbered, and a turn
  * only compares two numbers.
  */
-final class Rollbacks implements TransactionExecutionListener {
+final class Rollbacks {
 
 	private static final boolean WEB = EntityClass
 		.isPresent("org.springframework.web.context.request.RequestContextHolder");
 
 	private static final ThreadLocal<@Nullable EntityTransactions> IN_TURN = new ThreadLocal<>();
 
-	/** The keys are weak, because a transaction may be abandoned without an end. */
-	private final Map<TransactionExecution, Runnable> onRollback = Collections.synchronizedMap(new WeakHashMap<>());
+	private final Listener listener = new Listener();
 
 	private final AtomicLong begun = new AtomicLong();
 
@@ -48,7 +47,7 @@ final class Rollbacks implements TransactionExecutionListener {
 
 	/** Observes an object if it is a transaction manager. */
 	void observe(@Nullable Object candidate) {
-		TransactionObserver.appendListener(candidate, this);
+		TransactionObserver.appendListener(candidate, this.listener);
 	}
 
 	/**
@@ -73,47 +72,55 @@ final class Rollbacks implements TransactionExecutionListener {
 		return (asynchronous ? this.lastUndone : this.lastUndoneOutsideRequests).get() > start;
 	}
 
-	/** A reactive transaction may have left its thread when it has begun. */
-	@Override
-	public void beforeBegin(TransactionExecution execution) {
-		EntityTransactions entity = IN_TURN.get();
-		if (entity != null) {
-			this.onRollback.put(execution, entity.onBegin(execution));
-		}
-		else if (!execution.isReadOnly()) {
-			long number = this.begun.incrementAndGet();
-			boolean ofRequest = WEB && RequestContextHolder.getRequestAttributes() != null;
-			this.onRollback.put(execution, () -> {
-				this.lastUndone.accumulateAndGet(number, Math::max);
-				this.lastUndoneOutsideRequests.accumulateAndGet(ofRequest ? 0 : number, Math::max);
-			});
-		}
-	}
+	/** Separate, so that a bean can refer to the outer class without spring-tx. */
+	private final class Listener implements TransactionExecutionListener {
 
-	@Override
-	public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
-		Runnable action = this.onRollback.get(execution);
-		Transaction transaction = (action != null && failure == null && !(execution instanceof ReactiveTransaction))
-				? Transaction.ofThread() : null;
-		if (action != null && transaction != null) {
-			transaction.join(Stage.ENTITIES, this, () -> new Savepoints(action));
-		}
-	}
+		/** The keys are weak, because a transaction may be abandoned without an end. */
+		private final Map<TransactionExecution, Runnable> onRollback = Collections.synchronizedMap(new WeakHashMap<>());
 
-	@Override
-	public void afterCommit(TransactionExecution execution, @Nullable Throwable failure) {
-		Runnable action = this.onRollback.remove(execution);
-		if (action != null && failure != null) {
-			action.run();
+		/** A reactive transaction may have left its thread when it has begun. */
+		@Override
+		public void beforeBegin(TransactionExecution execution) {
+			EntityTransactions entity = IN_TURN.get();
+			if (entity != null) {
+				this.onRollback.put(execution, entity.onBegin(execution));
+			}
+			else if (!execution.isReadOnly()) {
+				long number = Rollbacks.this.begun.incrementAndGet();
+				boolean ofRequest = WEB && RequestContextHolder.getRequestAttributes() != null;
+				this.onRollback.put(execution, () -> {
+					Rollbacks.this.lastUndone.accumulateAndGet(number, Math::max);
+					Rollbacks.this.lastUndoneOutsideRequests.accumulateAndGet(ofRequest ? 0 : number, Math::max);
+				});
+			}
 		}
-	}
 
-	@Override
-	public void afterRollback(TransactionExecution execution, @Nullable Throwable failure) {
-		Runnable action = this.onRollback.remove(execution);
-		if (action != null) {
-			action.run();
+		@Override
+		public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
+			Runnable action = this.onRollback.get(execution);
+			Transaction transaction = (action != null && failure == null && !(execution instanceof ReactiveTransaction))
+					? Transaction.ofThread() : null;
+			if (action != null && transaction != null) {
+				transaction.join(Stage.ENTITIES, this, () -> new Savepoints(action));
+			}
 		}
+
+		@Override
+		public void afterCommit(TransactionExecution execution, @Nullable Throwable failure) {
+			Runnable action = this.onRollback.remove(execution);
+			if (action != null && failure != null) {
+				action.run();
+			}
+		}
+
+		@Override
+		public void afterRollback(TransactionExecution execution, @Nullable Throwable failure) {
+			Runnable action = this.onRollback.remove(execution);
+			if (action != null) {
+				action.run();
+			}
+		}
+
 	}
 
 	/** A listener is not notified of a rollback to a savepoint that code has created. */
