@@ -84,7 +84,6 @@ class TasksAtShutdownContractTests {
 	}
 
 	@Test
-	@Tag("slow")
 	@EnabledForJreRange(min = JRE.JAVA_21)
 	void tasksOnVirtualThreadsPublishUntilTheyEnd() {
 		ApplicationContext remaining = this.members.start(Shop.class, SHARED);
