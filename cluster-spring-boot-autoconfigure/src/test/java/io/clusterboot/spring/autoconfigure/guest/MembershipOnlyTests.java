@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -98,8 +97,8 @@ class MembershipOnlyTests {
 		// Any member may lead those with locks, and keeps the records of their
 		// jobs. Topics start on their first use
 		allowed.addAll(List.of("clusterOwnershipServices", "clusterOwnership", "clusterLocks", "clusterJobs",
-				"clusterOwnershipWorkLifecycle", "clusterApplicationStartListener", "clusterTopicsHolder",
-				"clusterTopics", "clusterTopicReadiness", "clusterSuspensionStore"));
+				"clusterOwnershipWorkLifecycle", "clusterWorkAtShutdown", "clusterApplicationStartListener",
+				"clusterTopicsHolder", "clusterTopics", "clusterTopicReadiness", "clusterSuspensionStore"));
 		// Only an instance shows whether its class has an annotation
 		allowed.addAll(List.of("clusterSingletonBeanPostProcessor", "clusterSingletons", "clusterSingletonLifecycle",
 				"clusterListenerAnnotationBeanPostProcessor", "clusterServiceExporter", "clusterEntityGuard",
