@@ -255,6 +255,15 @@ class EntityRollbackContractTests {
 	@Test
 	@Tag("slow")
 	@Tag("patient")
+	void rollbackThatFollowsTheResultKeepsTheInstance() {
+		this.basket.addAndRollBack("after a task");
+		await().atMost(Patience.LIMIT).until(() -> this.journal.lines.contains("rolled back"));
+		assertThat(this.basket.size()).isEqualTo(3);
+	}
+
+	@Test
+	@Tag("slow")
+	@Tag("patient")
 	void retryAfterARollbackOnAnotherThreadRunsWithNewlyLoadedFields() {
 		assertThat(this.entities.get(Tally.class, "elsewhere").addOnAnotherThread(5)).isEqualTo(5);
 	}
@@ -476,6 +485,9 @@ class EntityRollbackContractTests {
 					this.template.executeWithoutResult((status) -> this.journal.lines.add("noted"));
 				}
 
+				case "after a task" -> this.context.submit(() -> this.size++)
+					.thenRun(this.stock::tryOut)
+					.thenRun(() -> this.journal.lines.add("rolled back"));
 				case "timer" -> this.context.schedule(Duration.ZERO, this::mark);
 				case "proxy of a bean" -> assertThatThrownBy(() -> this.stock.reserve("tea")).hasMessage("tea");
 				case "template of a bean" -> this.stock.tryOut();

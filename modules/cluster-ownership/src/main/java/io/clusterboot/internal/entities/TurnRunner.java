@@ -184,8 +184,11 @@ final class TurnRunner {
 	private Ended reply(Turn turn, ReceivedCall call, @Nullable Object result, @Nullable Throwable failure,
 			Trace trace) {
 		if (failure == null) {
-			send(encode(turn, call, result, trace), call);
-			return end(turn);
+			Reply reply = encode(turn, call, result, trace);
+			// what the caller does with its result is no part of the turn
+			Ended ended = end(turn);
+			send(reply, call);
+			return ended;
 		}
 		boolean refused = ((EntityInstance) turn.instance()).entity() instanceof TrackedEntity entity
 				&& entity.wasRefused();

@@ -147,7 +147,11 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 
 	/** Whether the fields may contain a change that has rolled back. */
 	boolean isDirty() {
-		return this.rolledBack && this.context != null;
+		return this.rolledBack && isActive();
+	}
+
+	boolean isActive() {
+		return this.context != null;
 	}
 
 	boolean continuesAfterRollback() {

@@ -50,8 +50,13 @@ final class EntityTransactions implements Transaction.Participant {
 		this.turnStart = this.rollbacks.enter(this);
 	}
 
+	/** A turn that ends with its thread is not concerned by what follows its result. */
 	void leave() {
 		this.rollbacks.leave();
+		if (!this.asynchronous && this.instance.isActive()) {
+			checkOtherThreads();
+			this.turnStart = Long.MAX_VALUE;
+		}
 	}
 
 	/** A further invocation in one turn may be a retry. */
