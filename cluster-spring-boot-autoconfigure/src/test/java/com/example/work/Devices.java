@@ -38,7 +38,7 @@ class Devices {
 		this.entities.refresh(DeviceConnection.class);
 	}
 
-	@ClusterEntity(ids = "deviceIds")
+	@ClusterEntity(ids = "deviceIds", mirrorsDatabase = false)
 	static class DeviceConnection implements EntityLifecycle, AutoCloseable {
 
 		private final JdbcClient jdbc;
