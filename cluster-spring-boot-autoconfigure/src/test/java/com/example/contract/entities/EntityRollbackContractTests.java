@@ -261,6 +261,40 @@ class EntityRollbackContractTests {
 		assertThat(this.basket.size()).isEqualTo(3);
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	@Tag("slow")
+	@Tag("patient")
+	void rollbackWhileAnEntityIsIdleLeavesItsPassivation(boolean asynchronous) {
+		Journal own = new Journal();
+		new ApplicationContextRunner().withUserConfiguration(Application.class)
+			.withInitializer(PatientDefaults::applyTo)
+			.withPropertyValues("clusterboot.enabled=false")
+			.withBean("own", Journal.class, () -> own, (definition) -> definition.setPrimary(true))
+			.run((context) -> {
+				Basket idle = context.getBean(ClusterEntities.class).get(Basket.class, "idle");
+				assertThat(asynchronous ? idle.sizeLater().join() : idle.size()).isZero();
+				context.getBean(Stock.class).tryOut();
+			});
+		assertThat(own.lines).containsExactly("passivate");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	@Tag("slow")
+	@Tag("patient")
+	void cancelledTransactionDiscardsBeforeItsRollbackHasEnded(boolean onAnotherThread, @Autowired Reactive reactive) {
+		Lobby lobby = this.entities.get(Lobby.class, "cancelled " + onAnotherThread);
+		reactive.rollback = Mono.never();
+		try {
+			lobby.enterAndGiveUp(onAnotherThread).block();
+			assertThat(lobby.guests()).isZero();
+		}
+		finally {
+			reactive.rollback = Mono.empty();
+		}
+	}
+
 	@Test
 	@Tag("slow")
 	@Tag("patient")
@@ -383,6 +417,8 @@ class EntityRollbackContractTests {
 		void addAndThrow() throws IOException;
 
 		void addOffline();
+
+		CompletableFuture<Integer> sizeLater();
 
 		int size();
 
@@ -530,6 +566,11 @@ class EntityRollbackContractTests {
 		}
 
 		@Override
+		public CompletableFuture<Integer> sizeLater() {
+			return CompletableFuture.completedFuture(this.size);
+		}
+
+		@Override
 		public int size() {
 			return this.size;
 		}
@@ -555,6 +596,8 @@ class EntityRollbackContractTests {
 
 		CompletableFuture<Void> enterLater();
 
+		Mono<Void> enterAndGiveUp(boolean onAnotherThread);
+
 		int guests();
 
 	}
@@ -564,6 +607,9 @@ class EntityRollbackContractTests {
 
 		@Autowired
 		private Door door;
+
+		@Autowired
+		private Reactive reactive;
 
 		private int guests;
 
@@ -578,6 +624,17 @@ class EntityRollbackContractTests {
 			CompletableFuture<Void> opened = new CompletableFuture<>();
 			this.door.waiting.add(opened);
 			return opened;
+		}
+
+		@Override
+		public Mono<Void> enterAndGiveUp(boolean onAnotherThread) {
+			this.guests++;
+			CompletableFuture<Boolean> timeIsUp = new CompletableFuture<>();
+			return Mono.<Void>never()
+				.doOnRequest((count) -> timeIsUp.completeAsync(() -> true))
+				.as(TransactionalOperator.create(this.reactive)::transactional)
+				.subscribeOn(onAnotherThread ? Schedulers.parallel() : Schedulers.immediate())
+				.timeout(Mono.fromFuture(timeIsUp), Mono.empty());
 		}
 
 		@Override
@@ -904,6 +961,8 @@ class EntityRollbackContractTests {
 	/** It continues on another thread, as a driver does. */
 	static class Reactive extends AbstractReactiveTransactionManager {
 
+		volatile Mono<Void> rollback = Mono.empty();
+
 		@Override
 		protected Object doGetTransaction(TransactionSynchronizationManager manager) {
 			return new Object();
@@ -922,7 +981,7 @@ class EntityRollbackContractTests {
 
 		@Override
 		protected Mono<Void> doRollback(TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
-			return Mono.empty();
+			return this.rollback;
 		}
 
 	}

@@ -175,10 +175,10 @@ public @interface ClusterEntity {
 	 * <p>
 	 * A {@code @Scheduled} method of the class runs for each listed id. Runs begin when
 	 * the application has started. They use the threads of calls and not the
-	 * {@code TaskScheduler}, and the {@code TaskDecorator} beans wrap them. At a shutdown,
-	 * the ids move to another member. Without one, runs continue until the web server has
-	 * finished, unless a scheduled entity depends on a lifecycle bean that stops earlier.
-	 * The present run gets the same time as a job.
+	 * {@code TaskScheduler}, and the {@code TaskDecorator} beans wrap them. At a
+	 * shutdown, the ids move to another member. Without one, runs continue until the web
+	 * server has finished, unless a scheduled entity depends on a lifecycle bean that
+	 * stops earlier. The present run gets the same time as a job.
 	 * <p>
 	 * The method must take no arguments, and return only when its work has ended. The
 	 * application fails to start if it is private or static, returns a future or a

@@ -70,7 +70,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 				proxy.addAdvice(this);
 				this.advised = true;
 				if (REACTOR && this.transactions != null) {
-					ReactiveRollback.refuseRetries(this, proxy);
+					ReactiveRollback.refuseRetries(this, this.transactions, proxy);
 				}
 			}
 		}
@@ -178,7 +178,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	@Override
 	public boolean isSound() {
 		if (this.transactions != null) {
-			this.transactions.checkOtherThreads();
+			this.transactions.endTurn();
 		}
 		return !this.rolledBack;
 	}

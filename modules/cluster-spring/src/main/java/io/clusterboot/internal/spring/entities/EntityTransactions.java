@@ -17,13 +17,16 @@ import org.springframework.util.ReflectionUtils;
  */
 final class EntityTransactions implements Transaction.Participant {
 
+	/** No transaction begins after this start. */
+	private static final long NO_TURN = Long.MAX_VALUE;
+
 	private final EntityBean instance;
 
 	private final EntityClass type;
 
 	private final Rollbacks rollbacks;
 
-	private volatile long turnStart;
+	private volatile long turnStart = NO_TURN;
 
 	private volatile boolean asynchronous;
 
@@ -53,10 +56,17 @@ final class EntityTransactions implements Transaction.Participant {
 	/** A turn that ends with its thread is not concerned by what follows its result. */
 	void leave() {
 		this.rollbacks.leave();
-		if (!this.asynchronous && this.instance.isActive()) {
-			checkOtherThreads();
-			this.turnStart = Long.MAX_VALUE;
+		if (!this.asynchronous) {
+			endTurn();
 		}
+	}
+
+	/** An activation has nothing to discard. */
+	void endTurn() {
+		if (this.instance.isActive()) {
+			checkOtherThreads();
+		}
+		this.turnStart = NO_TURN;
 	}
 
 	/** A further invocation in one turn may be a retry. */

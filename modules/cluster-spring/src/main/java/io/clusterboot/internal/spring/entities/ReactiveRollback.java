@@ -23,13 +23,16 @@ final class ReactiveRollback {
 	 * A reactive retry only subscribes again, which skips the advice inside the
 	 * transaction.
 	 */
-	static void refuseRetries(EntityBean instance, Advised proxy) {
+	static void refuseRetries(EntityBean instance, EntityTransactions own, Advised proxy) {
 		MethodInterceptor guard = (call) -> {
 			Object result = call.proceed();
 			AtomicBoolean subscribed = new AtomicBoolean();
 			return (result instanceof Mono<?> mono) ? Mono.defer(() -> {
-				Assert.state(!subscribed.getAndSet(true) || instance.isSound(),
-						"A reactive call is not retried after a rollback, as it would see the changed fields. Retry at the caller");
+				if (subscribed.getAndSet(true)) {
+					own.checkOtherThreads();
+					Assert.state(!instance.isDirty(),
+							"A reactive call is not retried after a rollback, as it would see the changed fields. Retry at the caller");
+				}
 				return mono;
 			}) : result;
 		};
