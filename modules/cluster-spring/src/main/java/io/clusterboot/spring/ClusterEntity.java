@@ -74,6 +74,11 @@ import org.springframework.stereotype.Component;
  * neither suspends nor returns a future or a {@code Mono}.</li>
  * </ul>
  * <p>
+ * A reactive transaction that the call cancels, as with {@code timeout}, counts at once.
+ * The timeout of a future cancels nothing, so its transaction may roll back when the next
+ * call has used the fields. Let such a timeout fail the call with an exception that the
+ * interface does not declare.
+ * <p>
  * Cluster Boot sees the rollbacks of the transaction managers that are beans, or are in a
  * field of the entity, also inside a {@code TransactionTemplate}.
  * <h2>Retries</h2>

@@ -113,6 +113,12 @@ final class Rollbacks {
 			}
 		}
 
+		/** A call that cancels its transaction ends without waiting for the rollback. */
+		@Override
+		public void beforeRollback(TransactionExecution execution) {
+			afterRollback(execution, null);
+		}
+
 		@Override
 		public void afterRollback(TransactionExecution execution, @Nullable Throwable failure) {
 			Runnable action = this.onRollback.remove(execution);
