@@ -68,7 +68,7 @@ final class EntityClass {
 		this.notices
 			.warnOnce("entities.write-after-rollback", this.beanName, "An entity writes after its own rollback: "
 					+ this.type.getName()
-					+ " begins another transaction in the same call, with fields that were not restored. Retry with an annotation or at the caller, or change fields after the commit");
+					+ " begins another transaction in the same call, with fields that were not restored. Retry on the method of the entity or at the caller, or change fields after the commit");
 	}
 
 }
