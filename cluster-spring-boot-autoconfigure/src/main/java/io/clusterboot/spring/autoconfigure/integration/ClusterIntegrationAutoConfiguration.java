@@ -48,7 +48,7 @@ public final class ClusterIntegrationAutoConfiguration {
 
 	@Bean
 	RoleLeadership clusterRoleLeadership(OwnedRoles roles, OwnershipServices services, ClusterSettings settings) {
-		return new RoleLeadership(roles, services.ownership(), settings.shutdownTimeout());
+		return new RoleLeadership(roles, services.ownership(), services.ownership()::stays, settings.shutdownTimeout());
 	}
 
 	@Bean

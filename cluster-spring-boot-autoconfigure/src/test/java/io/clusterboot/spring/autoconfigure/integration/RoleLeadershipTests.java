@@ -566,7 +566,8 @@ class RoleLeadershipTests {
 		this.context.register(Integration.class);
 		this.context.registerBean("flow", IntegrationFlow.class, () -> flow);
 		this.context.registerBean(OwnedRoles.class, () -> roles);
-		this.context.registerBean(RoleLeadership.class, () -> new RoleLeadership(roles, leader, this.timeout));
+		this.context.registerBean(RoleLeadership.class,
+				() -> new RoleLeadership(roles, leader, (key) -> false, this.timeout));
 		this.context.registerBean("guard", SmartLifecycle.class, roles::guard);
 		this.context.registerBean("check", SmartLifecycle.class, roles::explicitStartCheck);
 		this.context.refresh();

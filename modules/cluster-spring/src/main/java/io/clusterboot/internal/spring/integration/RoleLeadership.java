@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
-import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.Ownership;
 
@@ -23,6 +23,8 @@ public final class RoleLeadership implements SmartLifecycle {
 
 	private final Ownership ownership;
 
+	private final Predicate<String> stays;
+
 	private final Duration timeout;
 
 	private final List<KeyClaim> claims = new ArrayList<>();
@@ -36,9 +38,11 @@ public final class RoleLeadership implements SmartLifecycle {
 	 * Creates the leadership of a context.
 	 * @param roles its roles
 	 * @param ownership grants the roles
+	 * @param stays whether a key outlasts the requests at a shutdown
 	 * @param timeout how long a hand-over may delay the context
 	 */
-	public RoleLeadership(OwnedRoles roles, Ownership ownership, Duration timeout) {
+	public RoleLeadership(OwnedRoles roles, Ownership ownership, Predicate<String> stays, Duration timeout) {
+		this.stays = stays;
 		this.roles = roles;
 		this.ownership = ownership;
 		this.timeout = timeout;
@@ -80,7 +84,7 @@ public final class RoleLeadership implements SmartLifecycle {
 		threads.setDaemon(true);
 		for (KeyClaim claim : this.claims) {
 			// the shutdown of the node ends a role that stays
-			if (!(this.ownership instanceof DefaultOwnership node && node.stays(claim.key()))) {
+			if (!this.stays.test(claim.key())) {
 				this.handedOver = CompletableFuture.allOf(this.handedOver,
 						CompletableFuture.runAsync(claim::close, threads));
 			}
