@@ -5,7 +5,6 @@ import java.util.stream.Stream;
 
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.TaskDecorator;
 
@@ -25,10 +24,9 @@ public final class VirtualThreadTasks implements TaskDecorator {
 	 * all conditions have been evaluated, so that no other decorator backs off.
 	 */
 	public static void register(BeanDefinitionRegistry registry, Environment environment) {
-		Binder binder = Binder.get(environment);
 		boolean awaited = Stream.of("execution", "scheduling")
-			.anyMatch((kind) -> binder.bind("spring.task." + kind + ".shutdown.await-termination", Boolean.class)
-				.orElseGet(() -> false));
+			.anyMatch((kind) -> environment.getProperty("spring.task." + kind + ".shutdown.await-termination",
+					Boolean.class, false));
 		// AOT processing has already added it
 		if (awaited && !registry.containsBeanDefinition(BEAN_NAME)) {
 			RootBeanDefinition definition = new RootBeanDefinition(VirtualThreadTasks.class);
