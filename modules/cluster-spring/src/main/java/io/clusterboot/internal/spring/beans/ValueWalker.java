@@ -20,18 +20,18 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class ValueWalker {
 
-	private static final IntFunction<String> ELEMENT = (index) -> "[]";
-
-	public static final ValueWalker COLLECTION = new ValueWalker((value) -> ((Collection<?>) value).toArray(), ELEMENT);
+	public static final ValueWalker COLLECTION = new ValueWalker((value) -> ((Collection<?>) value).toArray(),
+			ValueWalker::toElement);
 
 	/** Its parts are its entries. */
-	public static final ValueWalker MAP = new ValueWalker((value) -> ((Map<?, ?>) value).entrySet().toArray(), ELEMENT);
+	public static final ValueWalker MAP = new ValueWalker((value) -> ((Map<?, ?>) value).entrySet().toArray(),
+			ValueWalker::toElement);
 
 	public static final ValueWalker ENTRY = new ValueWalker((value) -> new @Nullable Object[] {
 			((Map.Entry<?, ?>) value).getKey(), ((Map.Entry<?, ?>) value).getValue() },
 			(index) -> (index == 0) ? ".key" : "");
 
-	private static final ValueWalker ARRAY = new ValueWalker((value) -> (Object[]) value, ELEMENT);
+	private static final ValueWalker ARRAY = new ValueWalker((value) -> (Object[]) value, ValueWalker::toElement);
 
 	private static final ValueWalker OPTIONAL = new ValueWalker(
 			(value) -> new @Nullable Object[] { ((Optional<?>) value).orElse(null) }, (index) -> "");
@@ -43,6 +43,10 @@ public final class ValueWalker {
 	private ValueWalker(Function<Object, @Nullable Object[]> parts, IntFunction<String> steps) {
 		this.parts = parts;
 		this.steps = steps;
+	}
+
+	private static String toElement(int unused) {
+		return "[]";
 	}
 
 	/** Returns the walker of a container's content; null for any other value. */
