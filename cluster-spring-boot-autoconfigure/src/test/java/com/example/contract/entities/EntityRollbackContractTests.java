@@ -521,9 +521,11 @@ class EntityRollbackContractTests {
 					this.template.executeWithoutResult((status) -> this.journal.lines.add("noted"));
 				}
 
-				case "after a task" -> this.context.submit(() -> this.size++)
-					.thenRun(this.stock::tryOut)
-					.thenRun(() -> this.journal.lines.add("rolled back"));
+				case "after a task" -> {
+					CompletableFuture<Void> unused = this.context.submit(() -> this.size++)
+						.thenRun(this.stock::tryOut)
+						.thenRun(() -> this.journal.lines.add("rolled back"));
+				}
 				case "timer" -> this.context.schedule(Duration.ZERO, this::mark);
 				case "proxy of a bean" -> assertThatThrownBy(() -> this.stock.reserve("tea")).hasMessage("tea");
 				case "template of a bean" -> this.stock.tryOut();
