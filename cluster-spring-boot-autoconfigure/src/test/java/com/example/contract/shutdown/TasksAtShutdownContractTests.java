@@ -127,7 +127,7 @@ class TasksAtShutdownContractTests {
 		ConfigurableApplicationContext member = start(Shop.class, Executors.newFixedThreadPool(1), "shutdownNow",
 				SHARED);
 		stockOf(remaining).get("kept", () -> 1);
-		Steps.begin(member.getBean("pool", Executor.class), new LinkedBlockingQueue<>()::take);
+		Future<?> unused = Steps.begin(member.getBean("pool", Executor.class), new LinkedBlockingQueue<>()::take);
 		assertThat(Steps.stop(member)).succeedsWithin(Duration.ofSeconds(25));
 		assertThat(output).contains("No longer waiting for the tasks of 'pool': they have not ended within 5000 ms");
 		assertThat(stockOf(remaining).get("kept")).isNotNull();

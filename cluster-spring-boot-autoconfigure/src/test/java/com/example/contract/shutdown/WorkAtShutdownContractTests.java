@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -148,7 +149,7 @@ class WorkAtShutdownContractTests {
 		Replica only = start(kind.beans, LATE_SCHEDULER, "clusterboot.shutdown-work-timeout=1s").awaitRuns()
 			.stopUpToTheWebServer()
 			.awaitRuns();
-		only.work.holdNextRun(gate());
+		Future<?> unused = only.work.holdNextRun(gate());
 		Awaitility.await().during(Duration.ofMillis(1500)).until(() -> !only.work.interrupted.isDone());
 		only.webServer.mayEnd.complete(null);
 		assertThat(only.work.interrupted).succeedsWithin(Patience.LIMIT);
@@ -313,7 +314,7 @@ class WorkAtShutdownContractTests {
 
 		ScheduledExecutorService repeat() {
 			ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-			thread.scheduleWithFixedDelay(this::run, 0, 10, TimeUnit.MILLISECONDS);
+			Future<?> unused = thread.scheduleWithFixedDelay(this::run, 0, 10, TimeUnit.MILLISECONDS);
 			return thread;
 		}
 
