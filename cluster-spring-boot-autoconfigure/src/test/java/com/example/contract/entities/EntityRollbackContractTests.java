@@ -227,7 +227,8 @@ class EntityRollbackContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "earlier, false, 1", "read-only, false, 1", "other entity, false, 1", "other entity, true, 1",
-			"request, false, 1", "request, true, 0", "thread, false, 0", "thread, true, 0" })
+			"declared entity, false, 1", "request, false, 1", "request, true, 0", "thread, false, 0",
+			"thread, true, 0" })
 	@Tag("slow")
 	@Tag("patient")
 	void rollbackOnAnotherThreadCountsIfTheCallMayHaveCausedIt(String way, boolean asynchronous, int guests,
@@ -240,6 +241,7 @@ class EntityRollbackContractTests {
 			case "earlier" -> transactionManager.rollback(earlier);
 			case "read-only" -> assertThatThrownBy(stock::find).hasMessage("unknown");
 			case "other entity" -> this.basket.addAndRollBack("proxy of a bean");
+			case "declared entity" -> this.entities.get(WishList.class, way).addAndRollBack("proxy of a bean");
 			case "request" -> {
 				RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
 				stock.tryOut();

@@ -49,7 +49,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 
 	private volatile boolean rolledBack;
 
-	/** Null if no rollback concerns the instance. */
+	/** Null without spring-tx. */
 	private final @Nullable EntityTransactions transactions;
 
 	EntityBean(Object exposed, Object target, EntityClass type, @Nullable ActiveEntities active) {
@@ -159,7 +159,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	}
 
 	void onRollback() {
-		if (this.entered) {
+		if (this.entered && this.type.mirrorsDatabase) {
 			this.rolledBack = true;
 		}
 	}

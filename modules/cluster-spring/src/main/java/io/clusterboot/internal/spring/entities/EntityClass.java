@@ -20,7 +20,9 @@ final class EntityClass {
 
 	final boolean isScheduled;
 
-	/** Null if no rollback concerns the instances. */
+	final boolean mirrorsDatabase;
+
+	/** Null without spring-tx. */
 	final @Nullable Rollbacks rollbacks;
 
 	private final String beanName;
@@ -34,6 +36,7 @@ final class EntityClass {
 		this.isScheduled = !ScheduledMethod.methodsOf(this.type).isEmpty();
 		this.beanName = definition.beanName();
 		this.beans = beans;
+		this.mirrorsDatabase = definition.annotation().mirrorsDatabase();
 		this.rollbacks = rollbacks;
 	}
 

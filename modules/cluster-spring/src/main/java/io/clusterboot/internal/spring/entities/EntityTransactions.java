@@ -12,8 +12,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Reports each rollback during a turn to an instance whose fields mirror the database. It
- * needs spring-tx.
+ * Reports each rollback during a turn to its instance. It needs spring-tx.
  */
 final class EntityTransactions implements Transaction.Participant {
 

@@ -94,9 +94,8 @@ public final class HostedEntities implements SmartInitializingSingleton, Applica
 			methods.put(operation.name(), new HostedMethod(operation, context, this.runtime.notices()));
 		}
 		ActiveEntities active = beans.getBeanProvider(ActiveEntities.class).getIfAvailable();
-		SingletonSupplier<EntityClass> shared = SingletonSupplier
-			.of(() -> new EntityClass(entity, beans, this.runtime.notices(),
-					(Transaction.SUPPORTED && entity.annotation().mirrorsDatabase()) ? rollbacks() : null));
+		SingletonSupplier<EntityClass> shared = SingletonSupplier.of(() -> new EntityClass(entity, beans,
+				this.runtime.notices(), Transaction.SUPPORTED ? rollbacks() : null));
 		return new EntityType(entity.typeName(), entity.idleTimeout(beans), entity.maxCallTime(beans),
 				() -> shared.obtain().create(active),
 				(instance) -> ((EntityBean) instance).destroy(entity.beanName(), beans), methods,
