@@ -74,7 +74,7 @@ class Partitions {
 	 * destroyed, as its connection would. One that was not passivated counts as
 	 * interrupted.
 	 */
-	@ClusterEntity(ids = "partitionIds")
+	@ClusterEntity(ids = "partitionIds", mirrorsDatabase = false)
 	static class Partition implements EntityLifecycle, DisposableBean {
 
 		private final Journal journal;
@@ -123,7 +123,7 @@ class Partitions {
 	 * Has staggered schedules, so that one of them is due around most moves. A run does
 	 * not know its due time, and counts for the last one before its start.
 	 */
-	@ClusterEntity(ids = "tenantIds")
+	@ClusterEntity(ids = "tenantIds", mirrorsDatabase = false)
 	static class Tenant implements EntityLifecycle {
 
 		private final Journal journal;
