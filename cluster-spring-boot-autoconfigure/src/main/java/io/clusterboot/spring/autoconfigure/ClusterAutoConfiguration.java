@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntConsumer;
@@ -17,7 +18,7 @@ import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.splits.ContactPointRegistry;
-import io.clusterboot.internal.spring.entities.EntityNode;
+import io.clusterboot.internal.spring.feature.HostedWork;
 import io.clusterboot.internal.spring.membership.ApplicationExecutors;
 import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
@@ -158,10 +159,13 @@ public final class ClusterAutoConfiguration {
 	@Bean
 	StageLifecycle clusterSavingLifecycle(ShutdownSequence shutdown, ClusterTransportLifecycle transport,
 			ClusterShutdownProperties times, ConfigurableListableBeanFactory beans) {
-		Optional<OwnershipServices> ownership = localBean(beans, "clusterOwnershipServices", OwnershipServices.class);
-		Optional<EntityNode> entities = localBean(beans, "clusterEntityNode", EntityNode.class);
+		Optional<OwnershipServices> ownership = beans.getBeansOfType(OwnershipServices.class, false, false)
+			.values()
+			.stream()
+			.findFirst();
+		Collection<HostedWork> hosted = beans.getBeansOfType(HostedWork.class, false, false).values();
 		return new StageLifecycle(shutdown, ShutdownStage.SAVING, transport.end()).precededBy((callback) -> {
-			Runnable next = afterPassivations(entities, new ApplicationExecutors(beans), callback);
+			Runnable next = afterTheirTasks(hosted, new ApplicationExecutors(beans), callback);
 			return () -> {
 				ownership.ifPresent((services) -> services.failWaitingAttempts(times.shutdownLockWait()));
 				next.run();
@@ -169,14 +173,10 @@ public final class ClusterAutoConfiguration {
 		});
 	}
 
-	/** A passivation may hand its work to an executor. */
-	private static Runnable afterPassivations(Optional<EntityNode> entities, ApplicationExecutors executors,
+	/** A last step, such as a passivation, may hand its work to an executor. */
+	private static Runnable afterTheirTasks(Collection<HostedWork> hosted, ApplicationExecutors executors,
 			Runnable callback) {
-		return entities.filter(EntityNode::hosts).isPresent() ? executors.afterNewTasks(callback) : callback;
-	}
-
-	private static <T> Optional<T> localBean(ConfigurableListableBeanFactory beans, String name, Class<T> type) {
-		return beans.containsLocalBean(name) ? Optional.of(beans.getBean(name, type)) : Optional.empty();
+		return hosted.stream().anyMatch(HostedWork::hosts) ? executors.afterNewTasks(callback) : callback;
 	}
 
 	/** Running tasks end first, as they may still use entities, locks and topics. */
@@ -186,13 +186,13 @@ public final class ClusterAutoConfiguration {
 		boolean quartzAwaited = Binder.get(environment)
 			.bind("spring.quartz.wait-for-jobs-to-complete-on-shutdown", Boolean.class)
 			.orElseGet(() -> false);
-		Optional<EntityNode> entities = localBean(beans, "clusterEntityNode", EntityNode.class);
+		Collection<HostedWork> hosted = beans.getBeansOfType(HostedWork.class, false, false).values();
 		return new StageLifecycle(shutdown, ShutdownStage.ENTITIES, transport.end(),
-				() -> entities.ifPresent(EntityNode::start))
+				() -> hosted.forEach(HostedWork::start))
 			.precededBy((callback) -> {
 				ApplicationExecutors executors = new ApplicationExecutors(beans);
 				executors.awaitTasks(shutdown.workTimeout(), quartzAwaited);
-				return afterPassivations(entities, executors, callback);
+				return afterTheirTasks(hosted, executors, callback);
 			});
 	}
 

@@ -11,6 +11,7 @@ import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntitySettings;
+import io.clusterboot.internal.entities.MemberEntities;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.health.Watchdog;
@@ -107,11 +108,8 @@ public final class ClusterEntitiesAutoConfiguration {
 			ClusterEntityProperties properties, ObjectProvider<MessageObserver> observers) {
 		EntitySettings settings = properties.settings();
 		MessageObserver observer = observers.getIfAvailable();
-		return new EntityNode(Set.copyOf(cluster.roles())::contains, properties.context(), (started) -> {
-			EntityRuntime entities = services.createEntities(settings, threads.executor(), observer);
-			services.saveEarly(entities);
-			return entities;
-		});
+		return new EntityNode(Set.copyOf(cluster.roles())::contains, properties.context(),
+				(started) -> MemberEntities.create(services, settings, threads.executor(), observer));
 	}
 
 	@Bean

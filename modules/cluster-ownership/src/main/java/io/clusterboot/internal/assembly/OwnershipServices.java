@@ -2,16 +2,12 @@ package io.clusterboot.internal.assembly;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.entities.EntityRuntime;
-import io.clusterboot.internal.entities.EntitySettings;
 import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.health.ListenerCalls;
 import io.clusterboot.internal.logging.Loggers;
@@ -22,9 +18,7 @@ import io.clusterboot.internal.ownership.OwnershipReadiness;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.suspension.Suspensions;
-import io.clusterboot.messaging.MessageObserver;
 import io.clusterboot.messaging.Messenger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The services of a node that can own work: singletons, locks, and the commands that take
@@ -52,7 +46,7 @@ public final class OwnershipServices implements AutoCloseable {
 
 	private final Suspensions suspensions;
 
-	private final List<EntityRuntime> entities = new CopyOnWriteArrayList<>();
+	private final List<Runnable> offerActions = new CopyOnWriteArrayList<>();
 
 	/** Whether {@link #offerWork} was called. */
 	private volatile boolean offered;
@@ -97,7 +91,7 @@ public final class OwnershipServices implements AutoCloseable {
 		if (!this.shutdown.timeout().isZero()) {
 			this.offered = true;
 			this.ownership.offerAll(mayStay);
-			this.entities.forEach(EntityRuntime::handOverScheduled);
+			this.offerActions.forEach(Runnable::run);
 		}
 	}
 
@@ -149,42 +143,32 @@ public final class OwnershipServices implements AutoCloseable {
 	}
 
 	/**
-	 * Creates the entities of this node, which hand their shards over in the stage
-	 * {@link ShutdownStage#ENTITIES}. Close them before these services.
+	 * Adds an action to {@link #offerWork}, for further work that moves with the jobs.
 	 */
-	public EntityRuntime createEntities(EntitySettings settings, Executor executor,
-			@Nullable MessageObserver observer) {
-		EntityRuntime entities = EntityRuntime.clustered(this.cluster, this.messenger, this.runtime,
-				this.ownership::owners, settings, executor, observer);
-		Duration timeout = this.shutdown.timeout();
-		this.shutdown.node().onShutdown(ShutdownStage.WORK, () -> {
-			if (!this.offered) {
-				// to wait for the runs here would delay the saving of all other entities
-				CompletableFuture<Void> unused = entities.stopRuns();
-			}
-			return CompletableFuture.completedFuture(null);
-		});
-		// the other half remains for the last calls and the passivation
-		this.shutdown.node()
-			.onShutdown(ShutdownStage.ENTITIES, () -> entities.drain(timeout.dividedBy(2)),
-					(failure) -> entities.abort(timeout));
-		return entities;
+	public void onOffer(Runnable action) {
+		this.offerActions.add(action);
 	}
 
-	/**
-	 * Lets entities begin their hand-over in the stage {@link ShutdownStage#SAVING}, and
-	 * those with schedules together with the jobs.
-	 */
-	public void saveEarly(EntityRuntime entities) {
-		this.entities.add(entities);
-		this.shutdown.node().onShutdown(ShutdownStage.WORK, () -> {
-			entities.handOverScheduled();
-			return CompletableFuture.completedFuture(null);
-		});
-		Duration timeout = this.shutdown.timeout();
-		this.shutdown.node()
-			.onShutdown(ShutdownStage.SAVING, () -> entities.retire(timeout.dividedBy(2)),
-					(failure) -> entities.onRetiringLate(timeout));
+	/** Returns whether {@link #offerWork} has begun the shutdown. */
+	public boolean hasOffered() {
+		return this.offered;
+	}
+
+	public ClusterRuntime cluster() {
+		return this.cluster;
+	}
+
+	public Messenger messenger() {
+		return this.messenger;
+	}
+
+	public ShutdownSequence shutdown() {
+		return this.shutdown;
+	}
+
+	/** Returns what claims keys from the leader. */
+	public OwnershipRuntime runtime() {
+		return this.runtime;
 	}
 
 	@Override

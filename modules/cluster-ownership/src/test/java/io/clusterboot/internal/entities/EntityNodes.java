@@ -195,8 +195,7 @@ final class EntityNodes implements AutoCloseable {
 			this.ownership = new OwnershipServices(this.cluster, this.messenger, maxPayloadBytes, this.shutdown,
 					(event) -> {
 					});
-			this.entities = this.ownership.createEntities(EntityNodes.this.settings, this.executor, null);
-			this.ownership.saveEarly(this.entities);
+			this.entities = MemberEntities.create(this.ownership, EntityNodes.this.settings, this.executor, null);
 			this.cluster.bind();
 			this.cluster.join();
 		}

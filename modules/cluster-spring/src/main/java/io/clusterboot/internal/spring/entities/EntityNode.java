@@ -8,13 +8,14 @@ import java.util.function.Predicate;
 
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntityType;
+import io.clusterboot.internal.spring.feature.HostedWork;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the runtime of an application context. It creates the runtime on first use, so
  * that an application without entities has none. Safe for use by many threads.
  */
-public final class EntityNode implements AutoCloseable {
+public final class EntityNode implements HostedWork, AutoCloseable {
 
 	private final long starter = Thread.currentThread().getId();
 
@@ -52,6 +53,7 @@ public final class EntityNode implements AutoCloseable {
 		this.types = types;
 	}
 
+	@Override
 	public synchronized void start() {
 		this.context.check();
 		if (!this.started && !this.types.isEmpty()) {
@@ -65,6 +67,7 @@ public final class EntityNode implements AutoCloseable {
 		return !this.started && Thread.currentThread().getId() == this.starter;
 	}
 
+	@Override
 	public synchronized boolean hosts() {
 		return this.started && !this.types.isEmpty();
 	}
