@@ -2,6 +2,8 @@ package io.clusterboot.spring.autoconfigure.integration;
 
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
+import io.clusterboot.internal.spring.beans.ConditionalOnUse;
+import io.clusterboot.internal.spring.beans.FixedProperty;
 import io.clusterboot.internal.spring.integration.ClusterLockRegistry;
 import io.clusterboot.internal.spring.integration.OwnedRoles;
 import io.clusterboot.internal.spring.integration.RoleLeadership;
@@ -33,6 +35,12 @@ import org.springframework.integration.support.locks.LockRegistry;
 @ConditionalOnBooleanProperty(name = "clusterboot.integration.enabled", matchIfMissing = true)
 @ImportRuntimeHints(RoleRuntimeHints.class)
 public final class ClusterIntegrationAutoConfiguration {
+
+	@Bean
+	@ConditionalOnUse
+	static FixedProperty clusterIntegrationFixedProperty() {
+		return new FixedProperty("clusterboot.integration.enabled");
+	}
 
 	@Bean
 	@ConditionalOnMissingBean(LockRegistry.class)

@@ -3,14 +3,13 @@ package io.clusterboot.spring.autoconfigure.kubernetes;
 import java.util.Map;
 
 import io.clusterboot.LeaseStore;
-import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.splits.ContactPointRegistry;
 import io.clusterboot.internal.spring.beans.ConditionalOnUse;
+import io.clusterboot.internal.spring.beans.FixedProperty;
 import io.clusterboot.internal.stores.kubernetes.KubernetesLeaseStore;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.discovery.ClusterDiscoveryAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.integration.ClusterIntegrationAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 
 import org.springframework.aot.AotDetector;
@@ -33,8 +32,7 @@ final class RunTimeBeans implements BeanFactoryPostProcessor {
 			"clusterboot.contact-points.enabled", ContactPointAutoConfiguration.class,
 			"clusterboot.contact-points.jdbc", ContactPointRegistry.class, "clusterboot.kubernetes.lease",
 			KubernetesLeaseStore.class, "clusterboot.messaging.enabled", ClusterMessagingAutoConfiguration.class,
-			"clusterboot.discovery.enabled", ClusterDiscoveryAutoConfiguration.class, "clusterboot.integration.enabled",
-			ClusterIntegrationAutoConfiguration.class);
+			"clusterboot.discovery.enabled", ClusterDiscoveryAutoConfiguration.class);
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
@@ -55,10 +53,8 @@ final class RunTimeBeans implements BeanFactoryPostProcessor {
 			add(beans, ClusterKubernetesAutoConfiguration.class, "clusterWitnessCheck");
 		}
 		FIXED.forEach((property, type) -> {
-			if (environment.containsProperty(property) && !isSet(environment, property)
-					&& beans.getBeanNamesForType(type, true, false).length > 0) {
-				Loggers.MEMBERSHIP.warn("Ignoring a property that ahead-of-time processing has fixed: {}=false. "
-						+ "Set it at build time", property);
+			if (beans.getBeanNamesForType(type, true, false).length > 0) {
+				new FixedProperty(property).postProcessBeanFactory(beans);
 			}
 		});
 	}

@@ -16,6 +16,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for ShedLock, so that
@@ -27,6 +28,7 @@ import org.springframework.context.annotation.Bean;
 public final class ClusterShedLockAutoConfiguration {
 
 	@Bean
+	@Lazy(false)
 	@ConditionalOnMissingBean(LockProvider.class)
 	ClusterLockProvider clusterLockProvider(OwnershipServices services, Cluster cluster,
 			ClusterWatchdogProperties watchdog) {

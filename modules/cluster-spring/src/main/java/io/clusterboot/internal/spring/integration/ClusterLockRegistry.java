@@ -10,6 +10,7 @@ import java.util.concurrent.locks.Lock;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.LockName;
+import io.clusterboot.internal.spring.feature.LockAdapter;
 import io.clusterboot.ownership.LockNotAcquiredException;
 
 import org.springframework.dao.CannotAcquireLockException;
@@ -19,7 +20,7 @@ import org.springframework.util.Assert;
 /**
  * {@link LockRegistry} that uses the locks of the cluster.
  */
-public final class ClusterLockRegistry implements LockRegistry<Lock> {
+public final class ClusterLockRegistry implements LockRegistry<Lock>, LockAdapter {
 
 	private final DefaultClusterLocks locks;
 

@@ -4,6 +4,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.publishing.QuorumWarnings;
+import io.clusterboot.internal.spring.feature.LockAdapter;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.settings.ClusterSettings;
@@ -49,7 +50,7 @@ public final class QuorumCheck implements Runnable {
 				|| Stream.of(ClusterLocks.class, Ownership.class, ClusterEntities.class)
 					.flatMap((type) -> Stream.of(this.beans.getBeanNamesForType(type, false, false)))
 					.anyMatch((name) -> this.beans.getDependentBeans(name).length > 0)
-				|| Stream.of("clusterLockProvider", "clusterLockRegistry").anyMatch(this.beans::containsBeanDefinition);
+				|| this.beans.getBeanNamesForType(LockAdapter.class, false, false).length > 0;
 	}
 
 	/**

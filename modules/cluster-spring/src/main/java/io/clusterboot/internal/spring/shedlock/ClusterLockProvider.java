@@ -8,11 +8,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.LockClaim;
 import io.clusterboot.internal.ownership.LockName;
+import io.clusterboot.internal.spring.feature.LockAdapter;
 import io.clusterboot.internal.suspension.Suspensions;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ClockProvider;
@@ -21,12 +23,14 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.ListableBeanFactory;
+
 /**
  * {@link ExtensibleLockProvider} that uses the locks of the cluster instead of a table. A
  * lock ends with its member, so its minimum time is also a suspension, which the other
  * members know before the work starts.
  */
-public final class ClusterLockProvider implements ExtensibleLockProvider {
+public final class ClusterLockProvider implements ExtensibleLockProvider, LockAdapter {
 
 	private static final String PREFIX = "shedlock:";
 
@@ -48,6 +52,13 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 		this.locks = locks;
 		this.suspensions = suspensions;
 		this.notices = notices;
+	}
+
+	/** {@code @EnableSchedulerLock} registers these beans. */
+	@Override
+	public boolean hasJobs(ListableBeanFactory beans) {
+		return Stream.of(beans.getBeanDefinitionNames())
+			.anyMatch((name) -> name.startsWith("net.javacrumbs.shedlock.spring."));
 	}
 
 	@Override

@@ -10,8 +10,8 @@ import io.clusterboot.ClusterEvent;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.messaging.DefaultMessenger;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.internal.spring.events.ClusterWideEvents;
+import io.clusterboot.internal.spring.feature.LockAdapter;
 import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
 import io.clusterboot.internal.spring.ownership.Singletons;
 import io.clusterboot.internal.spring.topics.TopicsHolder;
@@ -45,8 +45,8 @@ public final class ClusterUse {
 	/** Returns why the process must run on without a thread of its own. */
 	public Optional<String> reasonToRun() {
 		if (any(OwnershipServices.class, (services) -> services.ownership().hasClaims())
-				|| any(Singletons.class, (singletons) -> !singletons.isEmpty()) || hostsEntities()
-				|| hasShedLockJobs()) {
+				|| any(Singletons.class, (singletons) -> !singletons.isEmpty())
+				|| any(LockAdapter.class, (adapter) -> adapter.hasJobs(this.beans))) {
 			return Optional.of("the application has jobs, singletons or entities");
 		}
 		if (any(DefaultMessenger.class, DefaultMessenger::servesApplication)
@@ -67,16 +67,6 @@ public final class ClusterUse {
 			.stream()
 			.flatMap((node) -> node.subscribed().stream())
 			.anyMatch((listener) -> !listener.getName().startsWith("io.clusterboot.internal."));
-	}
-
-	private boolean hostsEntities() {
-		return any(HostedEntities.class, (hosted) -> true);
-	}
-
-	/** {@code @EnableSchedulerLock} registers these beans. */
-	private boolean hasShedLockJobs() {
-		return this.beans.containsLocalBean("clusterLockProvider") && Stream.of(this.beans.getBeanDefinitionNames())
-			.anyMatch((name) -> name.startsWith("net.javacrumbs.shedlock.spring."));
 	}
 
 	private boolean listensToMembership(String name) {
