@@ -1,14 +1,20 @@
 package io.clusterboot.spring.autoconfigure.cache;
 
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.spring.cache.Assumption;
+import io.clusterboot.internal.spring.cache.CacheCheck;
 import io.clusterboot.internal.spring.cache.CacheKeysAotProcessor;
 import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
 import io.clusterboot.internal.spring.cache.CacheStart;
 import io.clusterboot.internal.spring.cache.ClusterCaches;
 import io.clusterboot.internal.spring.cache.WebRequests;
+import io.clusterboot.internal.spring.cache.hibernate.HibernateCheck;
+import io.clusterboot.internal.spring.report.ReplicaCheck;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -18,6 +24,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.servlet.ServletContextInitializer;
 import org.springframework.cache.CacheManager;
@@ -55,6 +62,26 @@ public final class ClusterCacheAutoConfiguration {
 		String postProcessor = "clusterCacheManagerPostProcessor";
 		return new CacheStart(beans, beans.containsLocalBean(postProcessor)
 				? beans.getBean(postProcessor, CacheManagerPostProcessor.class).caches() : createCaches(properties));
+	}
+
+	@Bean
+	ReplicaCheck clusterCacheReplicaCheck(CacheStart start, Environment environment) {
+		return new CacheCheck(start.caches(), () -> cachesOfBuckets(Binder.get(environment)));
+	}
+
+	/** Returns the names of the caches in which bucket4j-spring-boot-starter counts. */
+	private static Set<String> cachesOfBuckets(Binder binder) {
+		return Stream.of("bucket4j.filters", "bucket4j.methods")
+			.flatMap((list) -> Stream.iterate(0, (index) -> index + 1)
+				.map((index) -> list + "[" + index + "]")
+				.takeWhile((entry) -> binder.bind(entry, Bindable.mapOf(String.class, Object.class)).isBound()))
+			.map((entry) -> binder.bind(entry + ".cache-name", String.class).orElse("buckets"))
+			.collect(Collectors.toSet());
+	}
+
+	@Bean
+	ReplicaCheck clusterHibernateReplicaCheck() {
+		return new HibernateCheck();
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -2,8 +2,10 @@ package io.clusterboot.spring.autoconfigure.websocket;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.spring.beans.ConditionalOnUse;
+import io.clusterboot.internal.spring.report.ReplicaCheck;
 import io.clusterboot.internal.spring.topics.TopicsHolder;
 import io.clusterboot.internal.spring.websocket.BrokerBridge;
+import io.clusterboot.internal.spring.websocket.BrokerCheck;
 import io.clusterboot.internal.spring.websocket.LoginSockets;
 import io.clusterboot.internal.spring.websocket.LogoutFilter;
 import io.clusterboot.internal.spring.websocket.SessionRepositoryPostProcessor;
@@ -62,6 +64,11 @@ public final class ClusterWebSocketAutoConfiguration {
 					.ifAvailable((holder) -> LoginSockets.connect(holder.topics(), context));
 			}
 		};
+	}
+
+	@Bean
+	ReplicaCheck clusterBrokerReplicaCheck(ClusterWebSocketProperties properties) {
+		return new BrokerCheck(!properties.destinations().isEmpty());
 	}
 
 	@Bean

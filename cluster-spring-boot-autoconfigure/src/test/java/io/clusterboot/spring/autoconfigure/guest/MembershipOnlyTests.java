@@ -106,8 +106,8 @@ class MembershipOnlyTests {
 		// Only with Actuator
 		allowed.addAll(List.of("clusterHealthIndicator", "clusterSecretSanitizingFunction"));
 		// These find what the application has forgotten or misspelt
-		allowed.addAll(
-				List.of("clusterPropertiesCheck", "clusterReplicaReporter", "clusterReplicaWatch", "clusterNameWatch"));
+		allowed.addAll(List.of("clusterPropertiesCheck", "clusterReplicaReporter", "clusterReplicaWatch",
+				"clusterNameWatch", "clusterCacheReplicaCheck", "clusterHibernateReplicaCheck"));
 		List<String> lazy = List.of("clusterTemplate", "clusterRouterFactory", "clusterClientFactory",
 				"clusterEntities", "clusterNameResolverProvider");
 		Map<String, Class<?>> plain = typesOf(this.plain);
@@ -134,8 +134,7 @@ class MembershipOnlyTests {
 					// Public types, whose binding also checks the values
 					"Properties", "ReadinessProperties", "WatchdogProperties", "ShutdownProperties",
 					"TimeoutProperties", "ContactPointProperties", "KubernetesProperties", "MessagingProperties",
-					"RouterProperties", "EntityProperties", "CacheProperties", "WebSocketProperties",
-					"ReplicaReportProperties");
+					"RouterProperties", "EntityProperties", "CacheProperties", "ReplicaReportProperties");
 	}
 
 	@Test

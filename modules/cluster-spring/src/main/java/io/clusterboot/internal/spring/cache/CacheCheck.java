@@ -53,6 +53,12 @@ public final class CacheCheck implements ReplicaCheck {
 		this.ofBucket4j = ofBucket4j;
 	}
 
+	/** Evictions also reach the members of other applications. */
+	@Override
+	public List<String> idsSharedWithOtherApplications() {
+		return this.caches.hasNames() ? List.of("cache:", "region:") : List.of();
+	}
+
 	@Override
 	public List<LocalItem> find(Inspection application) {
 		Map<String, CacheManager> managers = application.existing(CacheManager.class);

@@ -49,7 +49,7 @@ public final class ReplicaWatch implements SmartLifecycle {
 
 	private final String application;
 
-	private final boolean sharesCaches;
+	private final List<String> sharedIds;
 
 	private final boolean strict;
 
@@ -66,11 +66,11 @@ public final class ReplicaWatch implements SmartLifecycle {
 	/**
 	 * Creates the watch.
 	 * @param application the name of the application; empty if it has none
-	 * @param sharesCaches whether it lists caches
+	 * @param sharedIds see {@link ReplicaCheck#idsSharedWithOtherApplications()}
 	 */
 	public ReplicaWatch(ReplicaReporter reporter, boolean strict, Cluster cluster, String application,
-			boolean sharesCaches) {
-		this.sharesCaches = sharesCaches;
+			List<String> sharedIds) {
+		this.sharedIds = sharedIds;
 		this.reporter = reporter;
 		this.strict = strict;
 		this.cluster = cluster;
@@ -115,7 +115,7 @@ public final class ReplicaWatch implements SmartLifecycle {
 		}
 		ClusterState state = event.state();
 		this.hasReplica |= change.member().metadata().getOrDefault(APPLICATION_KEY, state.name()).equals(nameIn(state));
-		if (this.timer == null && isRunning() && (this.hasReplica || this.sharesCaches)) {
+		if (this.timer == null && isRunning() && (this.hasReplica || !this.sharedIds.isEmpty())) {
 			this.timer = NodeServices.of(this.cluster).newTimer();
 			logLater(this.timer, FIRST_DELAY_MS, null, new HashSet<>());
 		}
@@ -128,9 +128,8 @@ public final class ReplicaWatch implements SmartLifecycle {
 		return !member.address().equals(self.address()) && !member.hasRole(LIGHTHOUSE) && !self.hasRole(LIGHTHOUSE);
 	}
 
-	/** Evictions also concern the members of other applications. */
 	private synchronized boolean isRelevant(String id) {
-		return this.hasReplica || id.startsWith("cache:") || id.startsWith("region:");
+		return this.hasReplica || this.sharedIds.stream().anyMatch(id::startsWith);
 	}
 
 	private String nameIn(ClusterState state) {

@@ -1,7 +1,11 @@
-package io.clusterboot.internal.spring.report;
+package io.clusterboot.internal.spring.websocket;
 
 import java.util.List;
 import java.util.stream.Collectors;
+
+import io.clusterboot.internal.spring.report.Inspection;
+import io.clusterboot.internal.spring.report.LocalItem;
+import io.clusterboot.internal.spring.report.ReplicaCheck;
 
 import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
 import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
