@@ -7,8 +7,8 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that checks the configuration of the
@@ -20,8 +20,8 @@ import org.springframework.core.env.Environment;
 public final class ClusterDiagnosticsAutoConfiguration {
 
 	@Bean
-	static ClusterPropertiesCheck clusterPropertiesCheck(Environment environment) {
-		return new ClusterPropertiesCheck(environment);
+	static ClusterPropertiesCheck clusterPropertiesCheck(ApplicationContext context) {
+		return new ClusterPropertiesCheck(context.getEnvironment(), context.getClassLoader());
 	}
 
 }

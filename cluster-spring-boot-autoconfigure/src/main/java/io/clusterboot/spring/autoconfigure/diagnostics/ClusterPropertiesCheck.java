@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.spring.feature.FeatureProperties;
+import io.clusterboot.internal.spring.feature.FeatureProperties.Switch;
 import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ClusterReadinessProperties;
@@ -20,16 +22,12 @@ import io.clusterboot.spring.autoconfigure.ClusterShutdownProperties;
 import io.clusterboot.spring.autoconfigure.ClusterTimeoutProperties;
 import io.clusterboot.spring.autoconfigure.ClusterWatchdogProperties;
 import io.clusterboot.spring.autoconfigure.VoteExpiry;
-import io.clusterboot.spring.autoconfigure.bucket4j.ClusterBucket4jProperties;
-import io.clusterboot.spring.autoconfigure.cache.ClusterCacheProperties;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
-import io.clusterboot.spring.autoconfigure.entities.ClusterEntityProperties;
 import io.clusterboot.spring.autoconfigure.jdbc.ClusterJdbcProperties;
 import io.clusterboot.spring.autoconfigure.kubernetes.KubernetesProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
 import io.clusterboot.spring.autoconfigure.report.ReplicaReportProperties;
-import io.clusterboot.spring.autoconfigure.websocket.ClusterWebSocketProperties;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
@@ -54,6 +52,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /**
  * {@link BeanFactoryPostProcessor} that finds mistakes in properties below
@@ -93,9 +92,20 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 
 	private final NearMisses nearMisses;
 
-	ClusterPropertiesCheck(Environment environment) {
+	private final List<Class<?>> records;
+
+	ClusterPropertiesCheck(Environment environment, @Nullable ClassLoader classLoader) {
 		this.environment = environment;
 		this.nearMisses = new NearMisses(environment);
+		this.records = records(classLoader);
+	}
+
+	/** Returns the records whose components are the names below the prefix. */
+	private static List<Class<?>> records(@Nullable ClassLoader classLoader) {
+		List<Class<?>> records = new ArrayList<>(PROPERTIES);
+		SpringFactoriesLoader.loadFactories(FeatureProperties.class, classLoader)
+			.forEach((feature) -> records.add(feature.names()));
+		return records;
 	}
 
 	@Override
@@ -165,7 +175,7 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 			.mapToObj((index) -> name.getElement(index, Form.DASHED))
 			.toList();
 		Object value = (property != null) ? property.getValue() : null;
-		if (new Entry(name.toString(), text(value), false).check(PREFIX.toString(), words, PROPERTIES)) {
+		if (new Entry(name.toString(), text(value), false).check(PREFIX.toString(), words, this.records)) {
 			return;
 		}
 		// A node must not run with less protection than its configuration asks for
@@ -179,15 +189,15 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	}
 
 	/** Returns whether the words name a property if dashes and dots are alike. */
-	private static boolean hasMisplacedDots(ConfigurationPropertyName name, List<String> words) {
+	private boolean hasMisplacedDots(ConfigurationPropertyName name, List<String> words) {
 		return new Entry(name.toString(), "", true).check(PREFIX.toString(),
-				List.of(String.join("-", words).split("-")), PROPERTIES);
+				List.of(String.join("-", words).split("-")), this.records);
 	}
 
 	private void checkVariable(String name, @Nullable Object value) {
 		String rest = name.substring(VARIABLE_PREFIX.length());
 		List<String> words = List.of(rest.toLowerCase(Locale.ROOT).split("_"));
-		if (!new Entry(name, text(value), true).check(PREFIX.toString(), words, PROPERTIES)) {
+		if (!new Entry(name, text(value), true).check(PREFIX.toString(), words, this.records)) {
 			this.nearMisses.onUnknownVariable(name, rest);
 		}
 	}
@@ -202,24 +212,18 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 			new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(),
-					PROPERTIES.toArray(Class<?>[]::new));
+					records(classLoader).toArray(Class<?>[]::new));
 		}
 
 	}
 
 	/** The properties below {@code clusterboot} that are not in the records for it. */
 	private record OtherProperties(boolean standby, boolean directWrites, ClusterMessagingProperties messaging,
-			Switch discovery, Switch integration, Switch dashboard, Switch hibernate,
-			ContactPointProperties contactPoints, KubernetesProperties kubernetes, ClusterJdbcProperties jdbc,
-			List<String> preferredNetworks, ClusterCacheProperties cache, ClusterBucket4jProperties bucket4j,
-			ClusterWebSocketProperties websocket, ClusterEntityProperties entities, ClusterWatchdogProperties watchdog,
+			Switch discovery, Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes,
+			ClusterJdbcProperties jdbc, List<String> preferredNetworks, ClusterWatchdogProperties watchdog,
 			ClusterReadinessProperties readiness, Locks locks, ReplicaReportProperties replicaReport) {
 
 		private record Locks(boolean transactionAware, Duration deadlockTimeout) {
-		}
-
-		private record Switch(boolean enabled) {
-
 		}
 
 	}

@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.diagnostics;
+package io.clusterboot.spring.autoconfigure.integration;
 
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.spring.integration.IgnoredRoleException;
