@@ -12,6 +12,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.serving.MemberKind;
+import io.clusterboot.internal.spring.endpoint.Harmless;
 import io.clusterboot.internal.spring.report.ReplicaWatch;
 import org.jspecify.annotations.Nullable;
 

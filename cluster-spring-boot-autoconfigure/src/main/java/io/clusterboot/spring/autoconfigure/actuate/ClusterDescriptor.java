@@ -26,6 +26,7 @@ import io.clusterboot.Voter;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.UncallableMember;
 import io.clusterboot.internal.publishing.KeyWait;
+import io.clusterboot.internal.spring.endpoint.Harmless;
 import io.clusterboot.ownership.OwnedKey;
 import org.jspecify.annotations.Nullable;
 

@@ -32,6 +32,7 @@ import io.clusterboot.internal.ownership.LockStatus;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.sharing.Finding;
 import io.clusterboot.internal.sharing.ProblemSharing;
+import io.clusterboot.internal.spring.endpoint.Survey;
 import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.messaging.Messenger;

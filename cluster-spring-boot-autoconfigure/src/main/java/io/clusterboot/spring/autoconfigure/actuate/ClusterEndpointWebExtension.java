@@ -1,15 +1,16 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
+import io.clusterboot.internal.spring.endpoint.Harmless;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointWebExtension.Problem;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.context.annotation.ImportRuntimeHints;
 
 /**
  * {@link EndpointWebExtension @EndpointWebExtension} for the {@link ClusterEndpoint}.
@@ -67,10 +68,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
  * {@code recordedBy} tells you which node, and so which side, has recorded an entry.
  */
 @EndpointWebExtension(endpoint = ClusterEndpoint.class)
-@RegisterReflectionForBinding({ HistoryDescriptor.class, ExplanationDescriptor.class, TrafficDescriptor.class,
-		TopicDescriptor.Overview.class, JobDescriptor.Overview.class, EntityHostDescriptor.Overview.class,
-		EntityHostDescriptor.Answered.class, EntityHostDescriptor.Unanswered.class, Lookup.class, Lookup.OfCache.class,
-		ReplicaReportDescriptor.class, ServiceDescriptor.Overview.class })
+@ImportRuntimeHints(EndpointRouter.AnswerRuntimeHints.class)
 public class ClusterEndpointWebExtension {
 
 	private final EndpointRouter router;

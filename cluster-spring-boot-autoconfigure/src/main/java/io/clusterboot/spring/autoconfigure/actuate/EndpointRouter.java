@@ -1,16 +1,26 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
 import io.clusterboot.NoSuchMemberException;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.NotPrimaryException;
 import io.clusterboot.internal.jobs.JobCommandException;
+import io.clusterboot.internal.spring.endpoint.FeatureQuery;
+import io.clusterboot.internal.spring.endpoint.Lookup;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointWebExtension.Problem;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /**
  * Routes the requests of the web server and of the cluster port to the
@@ -21,6 +31,9 @@ final class EndpointRouter {
 
 	private static final int HTTP_CONFLICT = 409;
 
+	private static final List<FeatureQuery> FEATURES = SpringFactoriesLoader.loadFactories(FeatureQuery.class,
+			EndpointRouter.class.getClassLoader());
+
 	private final ClusterEndpoint endpoint;
 
 	EndpointRouter(ClusterEndpoint endpoint) {
@@ -28,11 +41,17 @@ final class EndpointRouter {
 	}
 
 	/**
-	 * Answers a {@link Query}.
+	 * Answers a {@link FeatureQuery} or a {@link Query}.
 	 * @param path the segments of the path below that of the endpoint
 	 * @return the answer; null if there is nothing at this path
 	 */
 	@Nullable OperationResponseBody read(String... path) {
+		for (FeatureQuery feature : FEATURES) {
+			if (path.length > 0 && feature.path().equals(path[0])) {
+				return feature.answer(Stream.of(path).skip(1).map(PathSegment::toName).toList(),
+						this.endpoint.survey());
+			}
+		}
 		return Query.parse(path).map((query) -> query.answer(this.endpoint)).orElse(null);
 	}
 
@@ -76,6 +95,21 @@ final class EndpointRouter {
 			return new WebEndpointResponse<>(new Problem(ex.getMessage() + ": " + ex.getReason()),
 					WebEndpointResponse.STATUS_BAD_REQUEST);
 		}
+	}
+
+	/** Hints for the answers, whose types the operations do not declare. */
+	static final class AnswerRuntimeHints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+			List<Class<?>> types = new ArrayList<>(List.of(HistoryDescriptor.class, ExplanationDescriptor.class,
+					TrafficDescriptor.class, TopicDescriptor.Overview.class, JobDescriptor.Overview.class, Lookup.class,
+					ReplicaReportDescriptor.class, ServiceDescriptor.Overview.class));
+			FEATURES.forEach((feature) -> types.addAll(feature.answerTypes()));
+			new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(),
+					types.toArray(Class<?>[]::new));
+		}
+
 	}
 
 }

@@ -20,6 +20,7 @@ import io.clusterboot.internal.health.HarmlessTexts;
 import io.clusterboot.internal.health.UncallableMember;
 import io.clusterboot.internal.history.HistoryEntryType;
 import io.clusterboot.internal.publishing.KeyWait;
+import io.clusterboot.internal.spring.endpoint.Harmless;
 import io.clusterboot.internal.transport.HostLookup;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

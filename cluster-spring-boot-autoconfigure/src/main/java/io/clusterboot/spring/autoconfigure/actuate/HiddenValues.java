@@ -11,8 +11,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.MetadataRoom;
-import io.clusterboot.internal.health.HarmlessTexts;
 import io.clusterboot.internal.ServerKind;
+import io.clusterboot.internal.health.HarmlessTexts;
+import io.clusterboot.internal.spring.endpoint.Harmless;
+import io.clusterboot.internal.spring.endpoint.Lookup;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterDescriptor.MemberDescriptor;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterDescriptor.ProblemDescriptor;
 import org.jspecify.annotations.Nullable;

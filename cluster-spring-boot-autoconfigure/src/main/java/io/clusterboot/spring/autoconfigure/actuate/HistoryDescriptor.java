@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.HistoryEntry;
 import io.clusterboot.internal.history.HistoryEntryType;
+import io.clusterboot.internal.spring.endpoint.Harmless;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 

@@ -12,6 +12,7 @@ import io.clusterboot.internal.jobs.JobProblem;
 import io.clusterboot.internal.jobs.JobStatus;
 import io.clusterboot.internal.jobs.RunReport;
 import io.clusterboot.internal.jobs.RunReport.Outcome;
+import io.clusterboot.internal.spring.endpoint.Harmless;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -18,6 +18,7 @@ import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -25,11 +26,8 @@ import org.springframework.util.function.SingletonSupplier;
  * without a web server. Requests and responses are JSON, with the paths and status codes
  * of the web endpoint.
  */
-@RegisterReflectionForBinding({ ManagementService.Response.class, ClusterDescriptor.class, HistoryDescriptor.class,
-		ExplanationDescriptor.class, TrafficDescriptor.class, TopicDescriptor.Overview.class,
-		JobDescriptor.Overview.class, EntityHostDescriptor.Overview.class, EntityHostDescriptor.Answered.class,
-		EntityHostDescriptor.Unanswered.class, Lookup.class, Lookup.OfCache.class, ReplicaReportDescriptor.class,
-		ServiceDescriptor.Overview.class, Problem.class })
+@RegisterReflectionForBinding({ ManagementService.Response.class, ClusterDescriptor.class, Problem.class })
+@ImportRuntimeHints(EndpointRouter.AnswerRuntimeHints.class)
 final class ManagementService {
 
 	private static final int MAX_THREADS = 4;

@@ -2,14 +2,16 @@ package io.clusterboot.spring.autoconfigure.actuate;
 
 import java.util.Optional;
 
+import io.clusterboot.internal.spring.endpoint.FeatureQuery;
+import io.clusterboot.internal.spring.endpoint.Lookup;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * A request that reads from the {@link ClusterEndpoint}. To offer another one over HTTP
- * and the cluster port, add a record and its path. Tools rely on the paths, so they must
- * not change.
+ * and the cluster port, add a record and its path, or in the module of a feature a
+ * {@link FeatureQuery}. Tools rely on the paths, so they must not change.
  */
 sealed interface Query {
 
@@ -27,7 +29,6 @@ sealed interface Query {
 				case "history" -> new History();
 				case "traffic" -> new Traffic();
 				case "topics" -> new Topics();
-				case "entities" -> new Entities();
 				case "jobs" -> new Jobs();
 				case "services" -> new Services();
 				case "replica-report" -> new LocalItems();
@@ -36,12 +37,8 @@ sealed interface Query {
 			case 2 -> switch (path[0]) {
 				case "jobs" -> Optional.of(new Job(PathSegment.toName(path[1])));
 				case "locks" -> Optional.of(new Lock(PathSegment.toName(path[1])));
-				case "caches" -> Optional.of(new Cache(PathSegment.toName(path[1])));
 				default -> path[1].equals("why") ? Optional.of(new Why(path[0])) : Optional.empty();
 			};
-			case 3 -> path[0].equals("entities")
-					? Optional.of(new Entity(PathSegment.toName(path[1]), PathSegment.toName(path[2])))
-					: Optional.empty();
 			default -> Optional.empty();
 		};
 	}
@@ -92,36 +89,6 @@ sealed interface Query {
 		@Override
 		public OperationResponseBody answer(ClusterEndpoint endpoint) {
 			return endpoint.describeTopics();
-		}
-
-	}
-
-	/** The entities and shards of each member. */
-	record Entities() implements Query {
-
-		@Override
-		public OperationResponseBody answer(ClusterEndpoint endpoint) {
-			return endpoint.survey().entities();
-		}
-
-	}
-
-	/** Where an entity is, and what it does. */
-	record Entity(String type, String id) implements Query {
-
-		@Override
-		public OperationResponseBody answer(ClusterEndpoint endpoint) {
-			return Lookup.ofEntity(this.type, this.id, endpoint.survey());
-		}
-
-	}
-
-	/** Whether a cache is coherent on each member. */
-	record Cache(String name) implements Query {
-
-		@Override
-		public OperationResponseBody answer(ClusterEndpoint endpoint) {
-			return Lookup.ofCache(this.name, endpoint.survey());
 		}
 
 	}

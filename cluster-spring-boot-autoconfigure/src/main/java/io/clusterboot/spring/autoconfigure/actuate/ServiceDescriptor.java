@@ -23,6 +23,7 @@ import io.clusterboot.internal.offers.Offer;
 import io.clusterboot.internal.offers.Offer.Kind;
 import io.clusterboot.internal.offers.OfferList;
 import io.clusterboot.internal.serving.ServingMembers;
+import io.clusterboot.internal.spring.endpoint.Harmless;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure.actuate;
 
 import java.util.List;
 
+import io.clusterboot.internal.spring.endpoint.Harmless;
 import io.clusterboot.internal.topics.TopicStatistics;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -114,7 +114,8 @@ class AnyMemberAnswersTests {
 		await().until(() -> read("").path("problems").toString().contains("'ann'")
 				&& read("entities").toString().contains("tcp://ann"));
 		ClusterEndpoint endpoint = viewer.getBean(ClusterEndpoint.class);
-		Object hidden = HiddenValues.in(List.of(endpoint.cluster().problems(), endpoint.survey().entities()));
+		Object hidden = HiddenValues
+			.in(List.of(endpoint.cluster().problems(), new EndpointRouter(endpoint).read("entities")));
 		problems.clear();
 		assertThat(hidden).asString().contains("slow-work", "Sensor").doesNotContain("'ann'", "tcp://ann", TEXT);
 		await().untilAsserted(() -> assertThat(read("").required("problems")).isEmpty());

@@ -14,6 +14,7 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.jobs.JobStatus.State;
 import io.clusterboot.internal.jobs.RunReport.Outcome;
+import io.clusterboot.internal.spring.endpoint.Harmless;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.FakeJobs;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterDescriptor.ProblemDescriptor;

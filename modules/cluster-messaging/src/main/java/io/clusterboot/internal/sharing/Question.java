@@ -11,23 +11,16 @@ import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.Messenger;
 
-/** What one member asks the others about a subject, on behalf of an operator. */
-public enum Question {
+/**
+ * What one member asks the others about a subject, on behalf of an operator.
+ *
+ * @param handler the name of the handler, which all versions must keep
+ * @param onEventLoop whether the answer needs no worker thread, and never blocks
+ */
+public record Question(String handler, boolean onEventLoop) {
 
-	/** The subject is the name of a cache. */
-	CACHE("clusterboot.find.cache", false),
-
-	/** The subject is a type, a comma and an id. Stuck calls may occupy all threads. */
-	ENTITY("clusterboot.find.entity", true);
-
-	private final String handler;
-
-	private final boolean onEventLoop;
-
-	Question(String handler, boolean onEventLoop) {
-		this.handler = handler;
-		this.onEventLoop = onEventLoop;
-	}
+	/** The subject is the name of a cache. A node without Spring also answers it. */
+	public static final Question CACHE = new Question("clusterboot.find.cache", false);
 
 	/** Answers from now on, and returns what ends that. */
 	public Runnable answer(Messenger messenger, Function<String, List<Finding>> findings) {

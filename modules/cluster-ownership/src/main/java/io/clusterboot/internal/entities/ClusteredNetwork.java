@@ -37,7 +37,6 @@ import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.ownership.ShardClaim;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.sharing.Question;
 import io.clusterboot.internal.time.Timing;
 import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -162,7 +161,7 @@ final class ClusteredNetwork implements EntityNetwork {
 							EntityReport.class)
 					.runningOnEventLoop());
 		this.cluster.services().problems().add(host::problems);
-		Runnable questions = Question.ENTITY.answer(this.messenger, host::find);
+		Runnable questions = EntityKey.WHEREABOUTS.answer(this.messenger, host::find);
 		Cluster.Subscription events = NodeServices.observe(this.cluster, (event) -> {
 			if (!(event instanceof LoadChangedEvent)) {
 				host.wake();

@@ -1,5 +1,7 @@
 package io.clusterboot.internal.entities;
 
+import io.clusterboot.internal.sharing.Question;
+
 /**
  * Names one entity.
  *
@@ -7,6 +9,9 @@ package io.clusterboot.internal.entities;
  * @param id its id
  */
 public record EntityKey(String type, String id) {
+
+	/** The subject is a type, a comma and an id. Stuck calls may occupy all threads. */
+	public static final Question WHEREABOUTS = new Question("clusterboot.find.entity", true);
 
 	private static final int MAX_ID_LENGTH = 255;
 

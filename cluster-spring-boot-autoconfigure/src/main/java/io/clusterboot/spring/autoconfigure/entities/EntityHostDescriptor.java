@@ -1,10 +1,11 @@
-package io.clusterboot.spring.autoconfigure.actuate;
+package io.clusterboot.spring.autoconfigure.entities;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
+import io.clusterboot.internal.spring.endpoint.Harmless;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -1,27 +1,19 @@
-package io.clusterboot.spring.autoconfigure.actuate;
+package io.clusterboot.internal.spring.endpoint;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
-import io.clusterboot.internal.entities.EntityRuntime;
-import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.sharing.Question;
+import io.clusterboot.internal.spring.endpoint.Lookup.Row;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
-import io.clusterboot.spring.autoconfigure.actuate.EntityHostDescriptor.Answered;
-import io.clusterboot.spring.autoconfigure.actuate.EntityHostDescriptor.Overview;
-import io.clusterboot.spring.autoconfigure.actuate.EntityHostDescriptor.Unanswered;
-import io.clusterboot.spring.autoconfigure.actuate.Lookup.Row;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.NestedExceptionUtils;
@@ -32,11 +24,13 @@ import org.springframework.core.NestedExceptionUtils;
  *
  * @param mask applies the sanitizing functions to an exception of the application
  */
-record Survey(ClusterState state, @Nullable Messenger messenger, UnaryOperator<String> mask) {
+public record Survey(ClusterState state, @Nullable Messenger messenger, UnaryOperator<String> mask) {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+	/** How long the members have to answer. */
+	public static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-	List<Row> ask(Question question, String subject, Predicate<Member> members) {
+	/** Returns the findings of the members about a subject. */
+	public List<Row> ask(Question question, String subject, Predicate<Member> members) {
 		return take(members,
 				(member, messenger) -> question.ask(member.id(), subject, messenger, TIMEOUT)
 					.thenApply((all) -> all.stream()
@@ -47,17 +41,12 @@ record Survey(ClusterState state, @Nullable Messenger messenger, UnaryOperator<S
 					.of(new Row(member.address().toString(), Lookup.UNKNOWN, "No answer: " + reason)));
 	}
 
-	Overview entities() {
-		List<EntityHostDescriptor> hosts = take((member) -> member.metadata().containsKey(Hosts.METADATA_KEY),
-				(host, messenger) -> EntityRuntime.statisticsOf(host.id(), messenger, TIMEOUT)
-					.thenApply((types) -> types.stream()
-						.map((type) -> Answered.of(host.address().toString(), type, this.mask))
-						.toList()),
-				Survey::unanswered);
-		return new Overview(hosts.stream().sorted(Comparator.comparing(EntityHostDescriptor::type)).toList());
-	}
-
-	private <T> List<T> take(Predicate<Member> members, BiFunction<Member, Messenger, CompletableFuture<List<T>>> ask,
+	/**
+	 * Returns the answers of the members, in their order.
+	 * @param ask sends the request, with {@link #TIMEOUT}
+	 * @param unanswered describes a member that has not answered, and gets the reason
+	 */
+	public <T> List<T> take(Predicate<Member> members, BiFunction<Member, Messenger, CompletableFuture<List<T>>> ask,
 			BiFunction<Member, String, List<T>> unanswered) {
 		List<CompletableFuture<List<T>>> answers = this.state.members().stream().filter(members).map((member) -> {
 			if (this.messenger == null || !member.reachable()) {
@@ -77,12 +66,6 @@ record Survey(ClusterState state, @Nullable Messenger messenger, UnaryOperator<S
 		Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
 		return (cause instanceof UndeliveredException lost && lost.reason() == UndeliveredException.Reason.NO_HANDLER)
 				? "it is starting or stopping, or does not use this feature" : String.valueOf(cause.getMessage());
-	}
-
-	private static List<EntityHostDescriptor> unanswered(Member host, String reason) {
-		return Stream.of(Objects.requireNonNull(host.metadata().get(Hosts.METADATA_KEY)).split(","))
-			.<EntityHostDescriptor>map((type) -> new Unanswered(type, host.address().toString(), reason))
-			.toList();
 	}
 
 }

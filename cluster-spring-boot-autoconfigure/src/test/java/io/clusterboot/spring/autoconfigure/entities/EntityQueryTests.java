@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.actuate;
+package io.clusterboot.spring.autoconfigure.entities;
 
 import java.time.Duration;
 import java.util.List;
@@ -13,11 +13,13 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.v1.EntityReport;
 import io.clusterboot.internal.entities.v1.EntityTypeReport;
+import io.clusterboot.internal.spring.endpoint.Lookup;
+import io.clusterboot.internal.spring.endpoint.Survey;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.spring.FakeCluster;
-import io.clusterboot.spring.autoconfigure.actuate.EntityHostDescriptor.Unanswered;
+import io.clusterboot.spring.autoconfigure.entities.EntityHostDescriptor.Unanswered;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -31,8 +33,11 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 
-/** Tests for {@link Survey}. Tools rely on the names in the answer. */
-class SurveyTests {
+/**
+ * Tests for {@link EntityQuery} and its {@link Survey}. Tools rely on the names in the
+ * answer.
+ */
+class EntityQueryTests {
 
 	private final Messenger messenger = mock();
 
@@ -85,31 +90,28 @@ class SurveyTests {
 
 	@Test
 	void aNodeWithoutMessagingStillNamesTheHosts() {
-		assertThat(
-				new Survey(FakeCluster.state(1, host(7946, "Room")), null, UnaryOperator.identity()).entities().hosts())
+		assertThat(EntityQuery
+			.overview(new Survey(FakeCluster.state(1, host(7946, "Room")), null, UnaryOperator.identity()))
+			.hosts())
 			.containsExactly(new Unanswered("Room", "127.0.0.1:7946", "this node has no messaging. Ask another one"));
 	}
 
 	@Test
 	void aMemberWithoutAnAnswerLeavesALookupIncomplete() {
 		Survey survey = new Survey(
-				FakeCluster.state(1,
-						answering(FakeCluster.member(7946, MemberStatus.UP),
-								CompletableFuture.completedFuture("coherent\tfine\ta later field")),
+				FakeCluster.state(1, FakeCluster.member(7946, MemberStatus.UP),
 						answering(host(7947, "Room"),
 								CompletableFuture.failedFuture(new UndeliveredException(Reason.NO_HANDLER, "none")))),
 				this.messenger, UnaryOperator.identity());
 		Lookup.Row unknown = new Lookup.Row("127.0.0.1:7947", "unknown",
 				"No answer: it is starting or stopping, or does not use this feature");
-		assertThat(Lookup.ofCache("prices", survey))
-			.isEqualTo(new Lookup.OfCache(false, "The cache 'prices' may not be coherent",
-					List.of(new Lookup.Row("127.0.0.1:7946", "coherent", "fine"), unknown)));
-		assertThat(Lookup.ofEntity("Room", "1", survey))
+		assertThat(new EntityQuery().answer(List.of("Room", "1"), survey))
 			.isEqualTo(new Lookup(false, "Room '1' is on none of the members that answer", List.of(unknown)));
 	}
 
 	private List<EntityHostDescriptor> take(Member... members) {
-		return new Survey(FakeCluster.state(1, members), this.messenger, UnaryOperator.identity()).entities().hosts();
+		return EntityQuery.overview(new Survey(FakeCluster.state(1, members), this.messenger, UnaryOperator.identity()))
+			.hosts();
 	}
 
 	private Member answering(Member host, CompletableFuture<Object> answer) {

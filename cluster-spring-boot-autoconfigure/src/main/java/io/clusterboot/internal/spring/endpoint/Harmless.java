@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.actuate;
+package io.clusterboot.internal.spring.endpoint;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -7,11 +7,11 @@ import java.lang.annotation.Target;
 
 /**
  * Declares that a field of an answer, with all that it contains, never has data of the
- * application, so that {@link HiddenValues} leaves it alone. Addresses, times, states and
+ * application, so that the endpoint shows it to each reader. Addresses, times, states and
  * the names of parts of the program, such as jobs and handlers, are harmless.
  */
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)
-@interface Harmless {
+public @interface Harmless {
 
 }
