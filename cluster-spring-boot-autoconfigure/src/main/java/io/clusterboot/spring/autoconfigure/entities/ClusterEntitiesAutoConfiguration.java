@@ -40,6 +40,7 @@ import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfigu
 import io.clusterboot.spring.observation.ClusterHandleObservationConvention;
 import io.clusterboot.spring.observation.ClusterSendObservationConvention;
 import io.clusterboot.spring.observation.MicrometerMessageObserver;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.observation.ObservationRegistry;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -125,6 +126,19 @@ public final class ClusterEntitiesAutoConfiguration {
 	@Conditional(OnEntityCondition.class)
 	AfterRequests clusterLastScheduledRuns(ObjectProvider<ScheduledRunsLifecycle> runs) {
 		return new AfterRequests(() -> runs.getObject().afterRequests());
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(MeterBinder.class)
+	static class MetricsConfiguration {
+
+		@Bean
+		@Conditional(OnEntityCondition.class)
+		@ConditionalOnBean(OwnershipServices.class)
+		ClusterEntityMetrics clusterEntityMetrics(HostedEntities entities) {
+			return new ClusterEntityMetrics(entities);
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

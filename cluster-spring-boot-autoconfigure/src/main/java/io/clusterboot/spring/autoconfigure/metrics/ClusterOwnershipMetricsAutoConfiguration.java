@@ -3,8 +3,6 @@ package io.clusterboot.spring.autoconfigure.metrics;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.DefaultOwnership;
-import io.clusterboot.internal.spring.entities.HostedEntities;
-import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -15,10 +13,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for metrics of singletons, locks and
- * entities.
+ * {@link EnableAutoConfiguration Auto-configuration} for metrics of singletons and locks.
  */
-@AutoConfiguration(after = { ClusterOwnershipAutoConfiguration.class, ClusterEntitiesAutoConfiguration.class },
+@AutoConfiguration(after = ClusterOwnershipAutoConfiguration.class,
 		afterName = { "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration",
 				"org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration" })
 @ConditionalOnClass(MeterRegistry.class)
@@ -28,12 +25,6 @@ public final class ClusterOwnershipMetricsAutoConfiguration {
 	@Bean
 	ClusterOwnershipMetrics clusterOwnershipMetrics(OwnershipServices services) {
 		return new ClusterOwnershipMetrics(services.ownership(), services.locks());
-	}
-
-	@Bean
-	@ConditionalOnBean(HostedEntities.class)
-	ClusterEntityMetrics clusterEntityMetrics(HostedEntities entities) {
-		return new ClusterEntityMetrics(entities);
 	}
 
 }

@@ -129,8 +129,8 @@ class MembershipOnlyTests {
 		assertThat(typesOf(this.member).keySet()).filteredOn((name) -> name.contains("io.clusterboot."))
 			.map((name) -> name.replaceAll(".*[.]|Cluster|(Auto)?Configuration", ""))
 			.isSubsetOf("", "Settings", "Transport", "ContactPoint", "Diagnostics", "Shutdown", "Messaging",
-					"Messaging$Json", "Ownership", "Locks", "Topics", "Events", "Entities", "Cache", "NameResolver",
-					"HealthContributor", "SecretSanitizing", "ReplicaReport", "SuspensionStore",
+					"Messaging$Json", "Ownership", "Locks", "Topics", "Events", "Entities", "Entities$Metrics", "Cache",
+					"NameResolver", "HealthContributor", "SecretSanitizing", "ReplicaReport", "SuspensionStore",
 					// Public types, whose binding also checks the values
 					"Properties", "ReadinessProperties", "WatchdogProperties", "ShutdownProperties",
 					"TimeoutProperties", "ContactPointProperties", "KubernetesProperties", "MessagingProperties",

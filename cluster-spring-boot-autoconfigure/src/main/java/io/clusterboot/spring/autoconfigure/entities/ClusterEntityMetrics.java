@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.metrics;
+package io.clusterboot.spring.autoconfigure.entities;
 
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;

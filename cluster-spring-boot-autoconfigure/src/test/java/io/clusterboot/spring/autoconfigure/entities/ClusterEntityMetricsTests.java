@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.metrics;
+package io.clusterboot.spring.autoconfigure.entities;
 
 import java.util.List;
 import java.util.Map;
