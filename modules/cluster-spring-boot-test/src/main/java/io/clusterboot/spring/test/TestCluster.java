@@ -24,9 +24,8 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.ServerKind;
 import io.clusterboot.internal.assembly.OwnershipServices;
-import io.clusterboot.internal.bucket4j.Buckets;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.spring.entities.ActiveEntities;
+import io.clusterboot.internal.spring.feature.TestSupport;
 import io.clusterboot.internal.spring.ports.ReadinessPublisher;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.ownership.Ownership;
@@ -237,7 +236,7 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	public void crash(TestMember member) {
 		requireOther(member);
 		resume(member);
-		member.getBean(ActiveEntities.class).onCrash();
+		member.features().forEach(TestSupport::onCrash);
 		runtime(member).close();
 		member.context().getBeanProvider(OwnershipServices.class).ifAvailable(OwnershipServices::close);
 		stop(member);
@@ -435,9 +434,10 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 			awaitUp();
 		}
 		for (TestMember member : this.members) {
-			await("The entities of an earlier test are still busy",
-					member.getBean(ActiveEntities.class).passivateAll()::isDone);
-			member.context().getBeanProvider(Buckets.class).ifAvailable(Buckets::clear);
+			for (TestSupport feature : member.features()) {
+				await("The work of an earlier test is still running in " + feature.getClass().getSimpleName(),
+						feature.reset(member.context())::isDone);
+			}
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.clusterboot.spring.test;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -7,7 +8,7 @@ import java.util.stream.Collectors;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.spring.entities.ActiveEntities;
+import io.clusterboot.internal.spring.feature.TestSupport;
 import io.clusterboot.internal.spring.topics.TopicReadiness;
 import io.clusterboot.spring.autoconfigure.ClusterChannelCustomizer;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /**
  * A member of a {@link TestCluster}: an application context with its own beans. After a
@@ -112,6 +114,10 @@ public final class TestMember {
 		return this.seedNodes.contains(this.address);
 	}
 
+	Collection<TestSupport> features() {
+		return runningContext().getBeansOfType(TestSupport.class, false, false).values();
+	}
+
 	void start() {
 		this.context = this.application.start(this);
 	}
@@ -136,7 +142,8 @@ public final class TestMember {
 						"clusterboot.bind-port", this.address.port(), "clusterboot.seed-nodes", seedNodes,
 						"clusterboot.shutdown-delay", "0s"));
 		context.getBeanFactory().registerSingleton("testClusterNetwork", this.network);
-		context.getBeanFactory().registerSingleton("testClusterEntities", new ActiveEntities());
+		SpringFactoriesLoader.loadFactories(TestSupport.class, context.getClassLoader())
+			.forEach((feature) -> context.getBeanFactory().registerSingleton(feature.getClass().getName(), feature));
 		// the members start one after the other, so the first one would wait alone
 		context.addBeanFactoryPostProcessor(
 				(beans) -> List.of(beans.getBeanNamesForType(TopicReadiness.class, true, false))

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.entities.EntityContext;
+import io.clusterboot.internal.spring.feature.TestSupport;
+
+import org.springframework.beans.factory.BeanFactory;
 
 /**
  * The instances of a member. Only the test kit adds this bean, to end them between tests.
  */
-public final class ActiveEntities {
+public final class ActiveEntities implements TestSupport {
 
 	private final IdentityHashMap<Object, Instance> byTarget = new IdentityHashMap<>();
 
@@ -19,6 +22,7 @@ public final class ActiveEntities {
 	 * From now on, instances end without passivation, although their context closes in
 	 * order.
 	 */
+	@Override
 	public void onCrash() {
 		this.crashed = true;
 	}
@@ -42,7 +46,8 @@ public final class ActiveEntities {
 	 * Passivates the present instances after their running calls, and completes when they
 	 * have ended.
 	 */
-	public CompletableFuture<Void> passivateAll() {
+	@Override
+	public CompletableFuture<Void> reset(BeanFactory beans) {
 		List<Instance> instances;
 		synchronized (this) {
 			instances = List.copyOf(this.byTarget.values());
