@@ -20,6 +20,7 @@ import io.clusterboot.internal.spring.bucket4j.GatewayLimiters;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.messaging.Messenger;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
@@ -42,6 +43,7 @@ import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -56,7 +58,8 @@ import org.springframework.util.unit.DataSize;
  * whole cluster. Without a cluster, they hold for this process. It precedes Spring Cloud
  * Gateway, which has a limiter only if it finds an {@link AsyncProxyManager}.
  */
-@AutoConfiguration(beforeName = "org.springframework.cloud.gateway.config.GatewayAutoConfiguration")
+@AutoConfiguration(after = ClusterMessagingAutoConfiguration.class,
+		beforeName = "org.springframework.cloud.gateway.config.GatewayAutoConfiguration")
 @ConditionalOnUse(properties = "clusterboot.bucket4j.enabled", classes = "io.github.bucket4j.Bucket")
 public final class ClusterBucket4jAutoConfiguration {
 
@@ -117,6 +120,13 @@ public final class ClusterBucket4jAutoConfiguration {
 					}
 				}
 			}
+		}
+
+		/** Without a cluster, there is no messaging that would have them. */
+		@Bean
+		@ConditionalOnMissingBean
+		MessageThreads clusterMessageThreads(Environment environment) {
+			return MessageThreads.create(Threading.VIRTUAL.isActive(environment));
 		}
 
 		/** A member serves the keys of others, even if it uses none itself. */

@@ -213,10 +213,11 @@ public final class ClusterEntitiesAutoConfiguration {
 
 	/** Local calls are encoded and observed like those between members. */
 	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnMissingBean(MessageThreads.class)
+	@ConditionalOnMissingBean(ClusterMessagingAutoConfiguration.class)
 	static class WithoutMessagingConfiguration {
 
 		@Bean
+		@ConditionalOnMissingBean
 		MessageThreads clusterMessageThreads(Environment environment) {
 			return MessageThreads.create(Threading.VIRTUAL.isActive(environment));
 		}
@@ -235,6 +236,7 @@ public final class ClusterEntitiesAutoConfiguration {
 			@Bean
 			@Lazy
 			@Order
+			@ConditionalOnMissingBean(name = "clusterJsonCodec")
 			MessageCodec clusterJsonCodec(ObjectProvider<JsonMapper> mapper) {
 				return new JsonCodec(mapper.getIfAvailable());
 			}

@@ -8,7 +8,6 @@ import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
@@ -35,7 +34,7 @@ final class LimitedMembers implements AutoCloseable {
 
 	static final Class<?>[] CONFIGURATIONS = { SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 			ClusterMessagingAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class,
-			ClusterEntitiesAutoConfiguration.class, ClusterBucket4jAutoConfiguration.class };
+			ClusterBucket4jAutoConfiguration.class };
 
 	private final List<AnnotationConfigApplicationContext> running = new CopyOnWriteArrayList<>();
 
