@@ -10,16 +10,6 @@ import java.util.function.Consumer;
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.spring.PatientDefaults;
-import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.events.ClusterEventsAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.ownership.ClusterLocalAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.ownership.ClusterLocksAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.ownership.ClusterTasksAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -28,10 +18,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
-import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
-import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
-import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -45,7 +31,8 @@ import org.springframework.core.env.StandardEnvironment;
  * ports. The oldest running member is the seed node of the next one. As a field with
  * {@code @RegisterExtension}, it stops them after each test, the youngest first.
  * <p>
- * A member has messaging, topics, events, caches, jobs, locks and entities. For more, put
+ * A member has messaging, topics, events, jobs and locks, and also caches and entities if
+ * their modules are on the class path. For more, put
  * {@link ImportAutoConfiguration @ImportAutoConfiguration} on one of its beans.
  */
 public final class Members implements AfterEachCallback, AutoCloseable {
@@ -129,13 +116,8 @@ public final class Members implements AfterEachCallback, AutoCloseable {
 		}
 	}
 
-	@ImportAutoConfiguration({ LifecycleAutoConfiguration.class, SslAutoConfiguration.class,
-			TaskExecutionAutoConfiguration.class, TaskSchedulingAutoConfiguration.class, ClusterAutoConfiguration.class,
-			ClusterMessagingAutoConfiguration.class, ClusterTopicsAutoConfiguration.class,
-			ClusterEventsAutoConfiguration.class, ClusterCacheAutoConfiguration.class,
-			ClusterOwnershipAutoConfiguration.class, ClusterLocksAutoConfiguration.class,
-			ClusterTasksAutoConfiguration.class, ClusterLocalAutoConfiguration.class,
-			ClusterEntitiesAutoConfiguration.class })
+	/** The auto-configurations are listed in {@code META-INF/spring}. */
+	@ImportAutoConfiguration
 	static class Features {
 
 	}

@@ -6,6 +6,7 @@ import io.clusterboot.testsupport.Patience;
 
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.ClassUtils;
 
 /**
  * Replaces the default timeouts that a busy machine could reach, in a test without a tag.
@@ -18,8 +19,11 @@ public final class PatientDefaults {
 	private static final String TIMEOUT = 2 * Patience.SECONDS + "s";
 
 	private static final Map<String, Object> PROPERTIES = Map.of("clusterboot.failure-detector.acceptable-pause",
-			TIMEOUT, "clusterboot.messaging.ask-timeout", TIMEOUT, "clusterboot.messaging.connect-timeout", "1m",
-			"clusterboot.entities.timeout", TIMEOUT);
+			TIMEOUT, "clusterboot.messaging.ask-timeout", TIMEOUT, "clusterboot.messaging.connect-timeout", "1m");
+
+	/** The property of a missing module fails the start. */
+	private static final Map<String, Object> OF_ENTITIES = ClassUtils.isPresent("io.clusterboot.entities.EntityContext",
+			null) ? Map.of("clusterboot.entities.timeout", TIMEOUT) : Map.of();
 
 	private PatientDefaults() {
 	}
@@ -27,6 +31,9 @@ public final class PatientDefaults {
 	public static void applyTo(ConfigurableApplicationContext context) {
 		if (Patience.isNeeded()) {
 			context.getEnvironment().getPropertySources().addLast(new MapPropertySource("patience", PROPERTIES));
+			context.getEnvironment()
+				.getPropertySources()
+				.addLast(new MapPropertySource("patient entities", OF_ENTITIES));
 		}
 	}
 

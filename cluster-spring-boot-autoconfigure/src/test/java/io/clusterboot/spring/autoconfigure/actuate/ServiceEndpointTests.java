@@ -7,7 +7,6 @@ import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.health.ClusterHealthIndicator;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
@@ -82,8 +81,7 @@ class ServiceEndpointTests {
 
 	@ImportAutoConfiguration({ SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 			ClusterMessagingAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class,
-			ClusterCacheAutoConfiguration.class, ReplicaReportAutoConfiguration.class,
-			ClusterEndpointAutoConfiguration.class })
+			ReplicaReportAutoConfiguration.class, ClusterEndpointAutoConfiguration.class })
 	static class Node {
 
 	}

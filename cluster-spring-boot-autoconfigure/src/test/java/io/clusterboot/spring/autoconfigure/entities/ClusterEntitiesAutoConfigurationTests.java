@@ -21,7 +21,6 @@ import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
-import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.report.ReplicaReportAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
 import io.micrometer.observation.ObservationRegistry;
@@ -54,8 +53,7 @@ import static org.awaitility.Awaitility.await;
 class ClusterEntitiesAutoConfigurationTests {
 
 	/** The report publishes the name of the application. */
-	private static final AutoConfigurations REPORT = AutoConfigurations.of(ClusterCacheAutoConfiguration.class,
-			ReplicaReportAutoConfiguration.class);
+	private static final AutoConfigurations REPORT = AutoConfigurations.of(ReplicaReportAutoConfiguration.class);
 
 	@Test
 	void memberWithOnlyTheInterfaceCallsTheHostWithinItsTrace() {

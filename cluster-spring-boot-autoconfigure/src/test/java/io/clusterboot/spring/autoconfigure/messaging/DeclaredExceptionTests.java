@@ -3,18 +3,22 @@ package io.clusterboot.spring.autoconfigure.messaging;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import com.example.contract.entities.EntityApplications;
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ImportClusterServices;
+import io.clusterboot.spring.PatientDefaults;
+import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
 import io.micrometer.observation.ObservationRegistry;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -39,16 +43,19 @@ class DeclaredExceptionTests {
 
 	@Test
 	void fromAnEntityAndItsActivation() {
-		EntityApplications.local(FullFlight.class).run((context) -> {
-			ClusterEntities entities = context.getBean(ClusterEntities.class);
-			Flight flight = entities.get(Flight.class, "full");
-			List<ThrowingCallable> calls = List.of(flight::book, entities.get(Flight.class, "cancelled")::book);
-			assertThat(calls).allSatisfy((call) -> assertThatThrownBy(call).satisfies(this::assertIsReal));
-			assertThat(flight.bookLater()).failsWithin(Patience.LIMIT)
-				.withThrowableThat()
-				.havingCause()
-				.satisfies(this::assertIsReal);
-		});
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(ClusterEntitiesAutoConfiguration.class))
+			.withInitializer(PatientDefaults::applyTo)
+			.withUserConfiguration(FullFlight.class)
+			.run((context) -> {
+				ClusterEntities entities = context.getBean(ClusterEntities.class);
+				Flight flight = entities.get(Flight.class, "full");
+				List<ThrowingCallable> calls = List.of(flight::book, entities.get(Flight.class, "cancelled")::book);
+				assertThat(calls).allSatisfy((call) -> assertThatThrownBy(call).satisfies(this::assertIsReal));
+				assertThat(flight.bookLater()).failsWithin(Patience.LIMIT)
+					.withThrowableThat()
+					.havingCause()
+					.satisfies(this::assertIsReal);
+			});
 	}
 
 	private void assertIsReal(Throwable caught) {

@@ -19,7 +19,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import com.example.contract.entities.EntityApplications;
 import io.clusterboot.Cluster;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
@@ -41,6 +40,8 @@ import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.ImportClusterServices;
+import io.clusterboot.spring.PatientDefaults;
+import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.observation.MicrometerMessageObserver;
 import io.clusterboot.testsupport.Patience;
 import io.micrometer.observation.Observation;
@@ -63,6 +64,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 import reactor.core.publisher.Flux;
 
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -166,8 +168,12 @@ class TracedCallTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "now", "later", "activate" })
 	void theFailureOfAnEntityIsLoggedInTheTraceOfItsCaller(String when) {
-		traced(EntityApplications.local(BrokenTill.class)).run((context) -> assertFailureIsLoggedInTrace(
-				() -> context.getBean(ClusterEntities.class).get(Till.class, when).open(when)));
+		traced(new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(ClusterEntitiesAutoConfiguration.class))
+			.withInitializer(PatientDefaults::applyTo)
+			.withUserConfiguration(BrokenTill.class))
+			.run((context) -> assertFailureIsLoggedInTrace(
+					() -> context.getBean(ClusterEntities.class).get(Till.class, when).open(when)));
 	}
 
 	@Test

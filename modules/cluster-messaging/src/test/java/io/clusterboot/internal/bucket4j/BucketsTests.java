@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import io.clusterboot.internal.bucket4j.protocol.BucketRules;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.health.Watchdog;
-import io.clusterboot.internal.messaging.HeldTimer;
+import io.clusterboot.testsupport.HeldTimer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

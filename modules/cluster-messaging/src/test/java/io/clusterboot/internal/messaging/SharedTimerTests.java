@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.testsupport.HeldTimer;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

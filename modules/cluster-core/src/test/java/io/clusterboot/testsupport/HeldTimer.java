@@ -1,10 +1,9 @@
-package io.clusterboot.internal.messaging;
+package io.clusterboot.testsupport;
 
 import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
-import io.clusterboot.testsupport.Patience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
