@@ -27,6 +27,7 @@
 		<module>cluster-spring-boot-starter</module>
 		<module>modules/cluster-spring-boot-test</module>
 		<module>modules/cluster-spring-boot-starter-test</module>
+		<module>testing/cluster-application-tests</module>
 		<module>tools/clusterctl</module>
 		<module>tools/lighthouse</module>
 		<module>sample-app</module>
@@ -93,6 +94,12 @@
 			<dependency>
 				<groupId>io.clusterboot</groupId>
 				<artifactId>cluster-spring</artifactId>
+				<version>${project.version}</version>
+				<type>test-jar</type>
+			</dependency>
+			<dependency>
+				<groupId>io.clusterboot</groupId>
+				<artifactId>cluster-spring-boot-autoconfigure</artifactId>
 				<version>${project.version}</version>
 				<type>test-jar</type>
 			</dependency>

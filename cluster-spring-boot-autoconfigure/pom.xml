@@ -376,6 +376,18 @@
 					</execution>
 				</executions>
 			</plugin>
+			<plugin>
+				<!-- The features and the tests of applications use fixtures of these tests. -->
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-jar-plugin</artifactId>
+				<executions>
+					<execution>
+						<goals>
+							<goal>test-jar</goal>
+						</goals>
+					</execution>
+				</executions>
+			</plugin>
 		</plugins>
 	</build>
 </project>
