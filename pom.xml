@@ -24,6 +24,7 @@
 		<module>modules/cluster-spring</module>
 		<module>modules/cluster-stores</module>
 		<module>cluster-spring-boot-autoconfigure</module>
+		<module>modules/features</module>
 		<module>cluster-spring-boot-starter</module>
 		<module>modules/cluster-spring-boot-test</module>
 		<module>modules/cluster-spring-boot-starter-test</module>
@@ -108,6 +109,11 @@
 				<artifactId>cluster-stores</artifactId>
 				<version>${project.version}</version>
 				<type>test-jar</type>
+			</dependency>
+			<dependency>
+				<groupId>io.clusterboot</groupId>
+				<artifactId>cluster-simulator</artifactId>
+				<version>${project.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>com.code-intelligence</groupId>

@@ -71,6 +71,8 @@
 							<goal>repackage</goal>
 						</goals>
 						<configuration>
+							<!-- The simulations of features need the plain jar. -->
+							<attach>false</attach>
 							<mainClass>io.clusterboot.simulator.cli.SimulatorMain</mainClass>
 							<skip>${packing.skip}</skip>
 						</configuration>

@@ -17,7 +17,7 @@ public final class Project {
 		.findFirst()
 		.orElseThrow();
 
-	private static final List<String> FOLDERS = List.of("", "modules", "tools", "testing");
+	private static final List<String> FOLDERS = List.of("", "modules", "modules/features", "tools", "testing");
 
 	private Project() {
 	}
@@ -46,6 +46,7 @@ public final class Project {
 		return FOLDERS.stream()
 			.flatMap((folder) -> list(ROOT.resolve(folder)).stream())
 			.filter((directory) -> Files.exists(directory.resolve("pom.xml")))
+			.filter((directory) -> !FOLDERS.contains(ROOT.relativize(directory).toString()))
 			.toList();
 	}
 
