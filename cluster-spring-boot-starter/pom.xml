@@ -29,6 +29,10 @@
 			<artifactId>cluster-spring-boot-autoconfigure</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>io.clusterboot</groupId>
+			<artifactId>cluster-integration</artifactId>
+		</dependency>
+		<dependency>
 			<!-- Events and locks find a reactive transaction through it. -->
 			<groupId>io.micrometer</groupId>
 			<artifactId>context-propagation</artifactId>
