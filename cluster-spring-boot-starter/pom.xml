@@ -30,6 +30,10 @@
 		</dependency>
 		<dependency>
 			<groupId>io.clusterboot</groupId>
+			<artifactId>cluster-entities</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-caches</artifactId>
 		</dependency>
 		<dependency>

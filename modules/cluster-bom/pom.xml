@@ -66,6 +66,11 @@
 			</dependency>
 			<dependency>
 				<groupId>io.clusterboot</groupId>
+				<artifactId>cluster-entities</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.clusterboot</groupId>
 				<artifactId>cluster-caches</artifactId>
 				<version>${project.version}</version>
 			</dependency>

@@ -14,6 +14,7 @@
 	<description>What the modules of features have in common</description>
 
 	<modules>
+		<module>cluster-entities</module>
 		<module>cluster-caches</module>
 		<module>cluster-rate-limits</module>
 		<module>cluster-websocket</module>
