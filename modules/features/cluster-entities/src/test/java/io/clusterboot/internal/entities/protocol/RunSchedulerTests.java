@@ -18,8 +18,8 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.jobs.schedule.CronPolicy;
 import io.clusterboot.internal.jobs.schedule.IntervalPolicy;
 import io.clusterboot.internal.jobs.schedule.OncePolicy;
-import io.clusterboot.internal.jobs.schedule.ParsedCron;
 import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
+import io.clusterboot.internal.spring.jobs.SpringCron;
 import io.clusterboot.internal.time.Timings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +35,7 @@ class RunSchedulerTests implements RunScheduler.Output {
 
 	private static final Reply REFUSED = new Reply.Failure("IOException", "refused");
 
-	private static final SchedulePolicy DAILY = new CronPolicy(new ParsedCron("0 0 12 * * *"), ZoneOffset.UTC);
+	private static final SchedulePolicy DAILY = new CronPolicy(new SpringCron("0 0 12 * * *"), ZoneOffset.UTC);
 
 	private static final SchedulePolicy POLL = new IntervalPolicy(false, Duration.ofMillis(200), Duration.ZERO);
 
