@@ -1,6 +1,5 @@
 package io.clusterboot.spring;
 
-import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.UndeliveredException;
 
@@ -88,7 +87,7 @@ public interface ClusterEntities {
 	 * A call runs at most once. It fails with an exception that the method declares, with
 	 * a {@link HandlerFailedException} for any other exception of the entity, with an
 	 * {@link UndeliveredException} if there is no answer, or with an
-	 * {@link EntityCycleException}.
+	 * {@code EntityCycleException}.
 	 * <p>
 	 * The calls from one thread to the same id start in their order, but their futures
 	 * may complete in any order.

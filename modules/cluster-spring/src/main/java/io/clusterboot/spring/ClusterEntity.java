@@ -6,8 +6,6 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-import io.clusterboot.entities.EntityDeadlines;
-import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.messaging.MessageName;
 
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -25,7 +23,7 @@ import org.springframework.stereotype.Component;
  *
  * The first call of an id creates its instance, with injection and proxies like any other
  * bean. The class cannot be injected: call it through {@link ClusterEntities}. Implement
- * {@link EntityLifecycle} to learn the id.
+ * {@code EntityLifecycle} to learn the id.
  * <p>
  * With {@link #ids}, the entities are always on, and their {@code @Scheduled} methods run
  * like calls:
@@ -96,7 +94,7 @@ import org.springframework.stereotype.Component;
  * <p>
  * A check that needs a user, such as {@code @PreAuthorize("hasRole('ADMIN')")}, fails the
  * start if {@code clusterboot.entities.context} does not list {@code security}. On a
- * method of {@link EntityLifecycle} or a {@code @Scheduled} method, such a check fails
+ * method of {@code EntityLifecycle} or a {@code @Scheduled} method, such a check fails
  * the start in any case, because these methods can run without a caller.
  * <p>
  * If the code of the entity throws an {@code AccessDeniedException} itself, declare it in
@@ -164,16 +162,15 @@ public @interface ClusterEntity {
 	boolean mirrorsDatabase() default true;
 
 	/**
-	 * The {@link EntityDeadlines} bean that names the entities to activate, so that their
+	 * The {@code EntityDeadlines} bean that names the entities to activate, so that their
 	 * stored deadlines fire without a call.
 	 * @return the name of the bean; by default only a call activates an entity
 	 */
 	String deadlines() default "";
 
 	/**
-	 * The {@link io.clusterboot.entities.EntityIds} bean that lists the entities that are
-	 * always on. Each has an instance without any call, and is passivated when it leaves
-	 * the list.
+	 * The {@code EntityIds} bean that lists the entities that are always on. Each has an
+	 * instance without any call, and is passivated when it leaves the list.
 	 * <p>
 	 * If you call an id that is not listed, it gets an instance like an ordinary entity,
 	 * which runs no {@code @Scheduled} method.
