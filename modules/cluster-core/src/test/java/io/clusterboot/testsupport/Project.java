@@ -50,6 +50,22 @@ public final class Project {
 			.toList();
 	}
 
+	/**
+	 * Returns the directories of the features, each of which an application may exclude.
+	 */
+	public static List<Path> features() {
+		return modules().stream().filter((module) -> module.getParent().endsWith("modules/features")).toList();
+	}
+
+	/** Returns the directories of the modules that have sources for applications. */
+	public static List<Path> libraries() {
+		return modules().stream()
+			.filter((module) -> module.startsWith(ROOT.resolve("modules"))
+					|| module.endsWith("cluster-spring-boot-autoconfigure"))
+			.filter((module) -> Files.isDirectory(module.resolve("src/main/java")))
+			.toList();
+	}
+
 	/** Returns the pages below {@code docs}. */
 	public static List<Path> pages() {
 		return pages(ROOT.resolve("docs")).toList();

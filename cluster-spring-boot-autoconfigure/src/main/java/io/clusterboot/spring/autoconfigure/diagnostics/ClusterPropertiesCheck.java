@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -94,10 +95,14 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 
 	private final List<Class<?>> records;
 
+	/** The names below the prefix that are left to {@link MissingModuleCheck}. */
+	private final Set<String> withoutModule;
+
 	ClusterPropertiesCheck(Environment environment, @Nullable ClassLoader classLoader) {
 		this.environment = environment;
 		this.nearMisses = new NearMisses(environment);
 		this.records = records(classLoader);
+		this.withoutModule = MissingModuleCheck.missing(classLoader).keySet();
 	}
 
 	/** Returns the records whose components are the names below the prefix. */
@@ -175,7 +180,8 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 			.mapToObj((index) -> name.getElement(index, Form.DASHED))
 			.toList();
 		Object value = (property != null) ? property.getValue() : null;
-		if (new Entry(name.toString(), text(value), false).check(PREFIX.toString(), words, this.records)) {
+		if (this.withoutModule.contains(words.get(0))
+				|| new Entry(name.toString(), text(value), false).check(PREFIX.toString(), words, this.records)) {
 			return;
 		}
 		// A node must not run with less protection than its configuration asks for
@@ -197,7 +203,8 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	private void checkVariable(String name, @Nullable Object value) {
 		String rest = name.substring(VARIABLE_PREFIX.length());
 		List<String> words = List.of(rest.toLowerCase(Locale.ROOT).split("_"));
-		if (!new Entry(name, text(value), true).check(PREFIX.toString(), words, this.records)) {
+		if (words.stream().limit(1).noneMatch(this.withoutModule::contains)
+				&& !new Entry(name, text(value), true).check(PREFIX.toString(), words, this.records)) {
 			this.nearMisses.onUnknownVariable(name, rest);
 		}
 	}
