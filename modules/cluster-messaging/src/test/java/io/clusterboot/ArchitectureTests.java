@@ -25,11 +25,7 @@ class ArchitectureTests {
 
 	/** The packages that each package may use, in addition to the common ones. */
 	private static final Map<String, List<String>> USES = Map.ofEntries(
-			Map.entry("grpc", List.of("internal.serving", "internal.transport")),
-			Map.entry("internal.bucket4j",
-					List.of("internal.bucket4j.protocol", "internal.messaging", "internal.publishing",
-							"internal.runtime", "messaging")),
-			Map.entry("internal.bucket4j.protocol", List.of()), Map.entry("internal.load", List.of()),
+			Map.entry("grpc", List.of("internal.serving", "internal.transport")), Map.entry("internal.load", List.of()),
 			Map.entry("internal.messaging",
 					List.of("internal.publishing", "internal.serving", "internal.transport", "messaging")),
 			Map.entry("internal.serving", List.of()),

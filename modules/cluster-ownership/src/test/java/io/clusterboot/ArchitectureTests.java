@@ -25,17 +25,11 @@ class ArchitectureTests {
 
 	/** The packages that each package may use, in addition to the common ones. */
 	private static final Map<String, List<String>> USES = Map
-		.ofEntries(Map.entry("entities", List.of()),
+		.ofEntries(
 				Map.entry("internal.assembly",
 						List.of("internal.history", "internal.load", "internal.messaging", "internal.offers",
 								"internal.ownership", "internal.publishing", "internal.runtime", "internal.sharing",
 								"internal.suspension", "internal.transport", "messaging")),
-				Map.entry("internal.entities",
-						List.of("entities", "internal.assembly", "internal.entities.protocol", "internal.entities.v1",
-								"internal.jobs.schedule", "internal.messaging", "internal.ownership",
-								"internal.runtime", "internal.sharing", "messaging", "ownership")),
-				Map.entry("internal.entities.protocol",
-						List.of("internal.jobs.schedule", "internal.sharing", "messaging", "ownership")),
 				Map.entry("internal.jobs",
 						List.of("internal.jobs.schedule", "internal.jobs.v1", "internal.ownership",
 								"internal.suspension", "messaging", "ownership")),

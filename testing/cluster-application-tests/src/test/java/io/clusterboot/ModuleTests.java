@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that each module does its one job, as in the table of modules in
- * {@code docs/internals/architecture.md}.
+ * {@code docs/internals/architecture.md}. Maven enforces which module may use which.
  */
 @Tag("slow")
 class ModuleTests {
@@ -51,7 +51,13 @@ class ModuleTests {
 
 	private static final Map<String, String> ARTIFACTS = new HashMap<>();
 
+	private static final String CORE = "cluster-core";
+
+	private static final String STORES = "cluster-stores";
+
 	private static final String AUTOCONFIGURE = "io.clusterboot.spring.autoconfigure";
+
+	private static final String ENDPOINT = "io.clusterboot.internal.spring.endpoint";
 
 	/** Interfaces through which Spring asks for conditions, properties and beans. */
 	private static final List<Class<?>> WIRING = List.of(AutoConfigurationImportFilter.class, BindHandler.class,
@@ -88,15 +94,17 @@ class ModuleTests {
 	}
 
 	@Test
-	void eachModuleUsesOnlyTheModulesBelowIt() {
-		for (Artifact module : Artifact.values()) {
-			List<Artifact> allowed = module.uses();
-			for (Artifact other : Artifact.values()) {
-				if (other != module && !allowed.contains(other)) {
-					noClasses().that(in(module)).should().dependOnClassesThat(in(other)).check(CLASSES);
-				}
-			}
-		}
+	void noFeatureHasATimerOfItsOwn() {
+		assertThat(CLASSES
+			.that(not(in(CORE)).and(resideInAPackage("io.clusterboot.internal.."))
+				.and(not(resideInAPackage("..membership.."))))
+			.stream()
+			.flatMap((type) -> type.getAccessesFromSelf().stream())
+			.filter((access) -> (access.getTargetOwner().getSimpleName() + "." + access.getName()).matches(
+					"CompletableFuture.delayedExecutor|Executors.*Scheduled.*|(Scheduled.*Executor|VitalTimer).<init>"))
+			.map((access) -> access.getOriginOwner().getSimpleName()))
+			.as("its check must also run after the node has closed")
+			.isSubsetOf("CallbackThreads");
 	}
 
 	@Test
@@ -109,22 +117,27 @@ class ModuleTests {
 
 	@Test
 	void springStoresAndAutoConfigurationKeepToTheirPackages() {
-		classes().that(in(Artifact.SPRING))
+		classes().that(in("cluster-spring"))
 			.should()
 			.resideInAnyPackage("io.clusterboot.spring..", "io.clusterboot.internal.spring..")
 			.andShould()
 			.resideOutsideOfPackage(AUTOCONFIGURE + "..")
 			.check(CLASSES);
-		classes().that(in(Artifact.STORES))
+		classes().that(in(STORES))
 			.should()
 			.resideInAnyPackage("io.clusterboot.stores..", "io.clusterboot.internal.stores..")
 			.check(CLASSES);
-		classes().that(in(Artifact.AUTO_CONFIGURATION)).should().resideInAPackage(AUTOCONFIGURE + "..").check(CLASSES);
+		classes().that(in("cluster-spring-boot-autoconfigure"))
+			.should()
+			.resideInAnyPackage(AUTOCONFIGURE + "..", ENDPOINT)
+			.check(CLASSES);
 	}
 
 	@Test
 	void theEngineKnowsNoSpring() {
-		noClasses().that(in(Artifact.CORE).or(in(Artifact.MESSAGING)).or(in(Artifact.OWNERSHIP)))
+		noClasses().that()
+			.resideOutsideOfPackages("io.clusterboot.spring..", "io.clusterboot.internal.spring..",
+					"io.clusterboot.internal.stores..")
 			.should()
 			.dependOnClassesThat(resideInAPackage("org.springframework.."))
 			.check(CLASSES);
@@ -132,7 +145,8 @@ class ModuleTests {
 
 	@Test
 	void onlyTheAutoConfigurationHasConditionsPropertiesFailureAnalysesAndActuator() {
-		noClasses().that(not(in(Artifact.AUTO_CONFIGURATION)))
+		noClasses().that()
+			.resideOutsideOfPackages(AUTOCONFIGURE + "..", ENDPOINT)
 			.should()
 			.dependOnClassesThat(resideInAnyPackage("org.springframework.boot..autoconfigure..",
 					"org.springframework.boot.context.properties..", "org.springframework.boot.diagnostics..",
@@ -143,7 +157,7 @@ class ModuleTests {
 
 	@Test
 	void onlyTheStoresTalkToDatabasesKubernetesAndNameServers() {
-		noClasses().that(not(in(Artifact.STORES)))
+		noClasses().that(not(in(STORES)))
 			.should()
 			.accessClassesThat(resideInAnyPackage("java.sql..", "javax.sql..", "org.springframework.jdbc..",
 					"java.net.http..", "javax.naming.directory..")
@@ -154,17 +168,11 @@ class ModuleTests {
 
 	@Test
 	void theAutoConfigurationWiresAndDoesNotImplement() {
-		assertThat(CLASSES.that(in(Artifact.AUTO_CONFIGURATION)))
+		assertThat(CLASSES.that(resideInAPackage(AUTOCONFIGURE + "..").and(in("cluster-spring-boot-autoconfigure"))))
 			.filteredOn((type) -> type.isTopLevelClass() && !isWiring(type) && !isOperation(type))
 			.map(JavaClass::getSimpleName)
 			.as("An implementation belongs in cluster-spring or cluster-stores")
 			.isSubsetOf(FURTHER_WIRING.keySet());
-	}
-
-	@Test
-	void eachModuleHasItsRules() {
-		assertThat(CLASSES.stream().map(ModuleTests::artifactOf).distinct())
-			.isSubsetOf(Stream.of(Artifact.values()).map((module) -> module.id).toList());
 	}
 
 	private static boolean isWiring(JavaClass type) {
@@ -179,37 +187,14 @@ class ModuleTests {
 			.anyMatch((name) -> type.getPackageName().equals(AUTOCONFIGURE + "." + name));
 	}
 
-	private static DescribedPredicate<JavaClass> in(Artifact module) {
-		return describe("are in " + module.id, (type) -> type.getPackageName().startsWith("io.clusterboot")
-				&& artifactOf(type.getBaseComponentType()).equals(module.id));
+	private static DescribedPredicate<JavaClass> in(String module) {
+		return describe("are in " + module, (type) -> type.getPackageName().startsWith("io.clusterboot")
+				&& artifactOf(type.getBaseComponentType()).equals(module));
 	}
 
 	private static String artifactOf(JavaClass type) {
 		return ARTIFACTS.computeIfAbsent(type.getName(),
 				(name) -> LOCATION.matcher(type.getSource().orElseThrow().getUri().toString()).replaceFirst("$1"));
-	}
-
-	private enum Artifact {
-
-		CORE("cluster-core"), MESSAGING("cluster-messaging"), OWNERSHIP("cluster-ownership"), SPRING("cluster-spring"),
-		STORES("cluster-stores"), AUTO_CONFIGURATION("cluster-spring-boot-autoconfigure");
-
-		private final String id;
-
-		Artifact(String id) {
-			this.id = id;
-		}
-
-		List<Artifact> uses() {
-			return switch (this) {
-				case CORE -> List.of();
-				case MESSAGING, STORES -> List.of(CORE);
-				case OWNERSHIP -> List.of(CORE, MESSAGING);
-				case SPRING -> List.of(CORE, MESSAGING, OWNERSHIP);
-				case AUTO_CONFIGURATION -> List.of(values());
-			};
-		}
-
 	}
 
 }

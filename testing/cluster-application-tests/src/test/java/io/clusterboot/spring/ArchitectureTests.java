@@ -32,6 +32,18 @@ class ArchitectureTests {
 		slices().matching("io.clusterboot.(**)").should().beFreeOfCycles().check(SPRING_CLASSES);
 	}
 
+	/** The simulator can run a protocol only if it has no way to a real node. */
+	@Test
+	void protocolsKnowNeitherTheRuntimeNorTheTransport() {
+		noClasses().that()
+			.resideInAPackage("io.clusterboot.internal.*.protocol")
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("io.clusterboot.internal.runtime", "io.clusterboot.internal.messaging",
+					"io.clusterboot.internal.ownership..", "io.clusterboot.internal.transport..", "io.clusterboot..v1")
+			.check(MainClasses.in("io.clusterboot"));
+	}
+
 	@Test
 	void doesNotDependOnProtobufTypes() {
 		noClasses().should()
@@ -105,8 +117,8 @@ class ArchitectureTests {
 	@Test
 	void everyPackageIsNullMarked() {
 		List<String> unmarked = new ArrayList<>();
-		for (JavaClass type : SPRING_CLASSES) {
-			if (!type.getPackage().isAnnotatedWith(NullMarked.class)) {
+		for (JavaClass type : MainClasses.in("io.clusterboot")) {
+			if (!type.getPackageName().matches(".*\\.v\\d+") && !type.getPackage().isAnnotatedWith(NullMarked.class)) {
 				unmarked.add(type.getName());
 			}
 		}
