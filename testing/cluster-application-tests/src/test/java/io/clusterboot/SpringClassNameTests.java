@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -23,9 +22,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * condition or an order with a wrong name would silently not apply.
  */
 class SpringClassNameTests {
-
-	private static final List<String> MODULES = List.of("cluster-spring", "cluster-stores",
-			"cluster-spring-boot-autoconfigure", "cluster-spring-boot-test");
 
 	private static final Pattern NAME = Pattern.compile("\"(org\\.springframework\\.[a-z0-9.]+[A-Z]\\w+)\"");
 
@@ -51,8 +47,8 @@ class SpringClassNameTests {
 	/** Leaves out the list of what is not public, which has a test of its own. */
 	private static Set<String> namesInSources() throws IOException {
 		Set<String> names = new TreeSet<>();
-		for (String module : MODULES) {
-			try (Stream<Path> files = Files.walk(Project.module(module).resolve("src/main/java"))) {
+		for (Path module : Project.libraries()) {
+			try (Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
 				for (Path source : files.filter(Files::isRegularFile).toList()) {
 					if (!source.endsWith("SpringInternal.java")) {
 						NAME.matcher(Files.readString(source)).results().forEach((name) -> names.add(name.group(1)));

@@ -21,9 +21,6 @@ class LibrariesPageTests {
 
 	private static final Path ROOT = Project.ROOT;
 
-	private static final List<String> MODULES = List.of("cluster-core", "cluster-messaging", "cluster-ownership",
-			"cluster-spring", "cluster-stores", "cluster-spring-boot-autoconfigure", "cluster-spring-boot-test");
-
 	/** An internal package, Netty below gRPC, or the encoding of protobuf. */
 	private static final Pattern INTERNAL = Pattern
 		.compile("(?:import |\")(?:static )?(?!io\\.clusterboot)[a-z0-9.]+\\.(?:internal|impl)\\.[\\w.]+"
@@ -67,8 +64,8 @@ class LibrariesPageTests {
 
 	private static List<Path> sources(String directory) throws IOException {
 		List<Path> sources = new ArrayList<>();
-		for (String module : MODULES) {
-			try (Stream<Path> files = Files.walk(Project.module(module).resolve(directory))) {
+		for (Path module : Project.libraries()) {
+			try (Stream<Path> files = Files.walk(module.resolve(directory))) {
 				files.filter((file) -> file.toString().endsWith(".java")).forEach(sources::add);
 			}
 		}

@@ -1,6 +1,6 @@
 package io.clusterboot.manual;
 
-import java.nio.file.Path;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -8,11 +8,10 @@ import io.clusterboot.testsupport.Project;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads what the build of the auto-configuration has recorded about its properties. */
+/** Reads what the build has recorded about the properties of each module. */
 final class PropertyMetadata {
 
-	private static final Path FILE = Project.module("cluster-spring-boot-autoconfigure")
-		.resolve("target/classes/META-INF/spring-configuration-metadata.json");
+	private static final String FILE = "target/classes/META-INF/spring-configuration-metadata.json";
 
 	private PropertyMetadata() {
 	}
@@ -20,9 +19,12 @@ final class PropertyMetadata {
 	/** Returns the metadata of each property, sorted by its name. */
 	static Map<String, JsonNode> read() {
 		Map<String, JsonNode> properties = new TreeMap<>();
-		for (JsonNode property : JsonMapper.shared().readTree(FILE).path("properties")) {
-			properties.put(property.path("name").asString(), property);
-		}
+		Project.libraries()
+			.stream()
+			.map((module) -> module.resolve(FILE))
+			.filter(Files::exists)
+			.flatMap((file) -> JsonMapper.shared().readTree(file).path("properties").valueStream())
+			.forEach((property) -> properties.put(property.path("name").asString(), property));
 		return properties;
 	}
 

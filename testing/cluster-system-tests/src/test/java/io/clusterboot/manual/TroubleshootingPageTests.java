@@ -25,9 +25,6 @@ class TroubleshootingPageTests {
 
 	private static final Path PAGE = ROOT.resolve("docs/reference/troubleshooting.md");
 
-	private static final List<String> MODULES = List.of("cluster-core", "cluster-messaging", "cluster-ownership",
-			"cluster-spring", "cluster-stores", "cluster-spring-boot-autoconfigure", "lighthouse");
-
 	private static final Pattern ID = Pattern.compile("(?:membership|network|messaging|ownership|entities)\\.[a-z-]+");
 
 	/** A notice of the engine that operators can see. Its id lacks the first part. */
@@ -49,8 +46,9 @@ class TroubleshootingPageTests {
 
 	private static List<String> sources() throws IOException {
 		List<String> sources = new ArrayList<>();
-		for (String module : MODULES) {
-			try (Stream<Path> files = Files.walk(Project.module(module).resolve("src/main/java"))) {
+		for (Path module : Stream.concat(Project.libraries().stream(), Stream.of(Project.module("lighthouse")))
+			.toList()) {
+			try (Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
 				for (Path file : files.filter((path) -> path.toString().endsWith(".java")).toList()) {
 					sources.add(Files.readString(file));
 				}

@@ -19,6 +19,7 @@ import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ImportClusterServices;
+import io.clusterboot.testsupport.Project;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,11 +136,13 @@ class ClusterRuntimeHintsTests {
 
 	private static List<Path> protoFiles() throws IOException {
 		List<Path> files = new ArrayList<>();
-		try (Stream<Path> modules = Files.list(Path.of("../modules"))) {
-			for (Path root : modules.map((module) -> module.resolve("src/main/proto")).filter(Files::exists).toList()) {
-				try (Stream<Path> tree = Files.walk(root)) {
-					tree.filter(Files::isRegularFile).forEach(files::add);
-				}
+		for (Path root : Project.libraries()
+			.stream()
+			.map((module) -> module.resolve("src/main/proto"))
+			.filter(Files::exists)
+			.toList()) {
+			try (Stream<Path> tree = Files.walk(root)) {
+				tree.filter(Files::isRegularFile).forEach(files::add);
 			}
 		}
 		return files;
