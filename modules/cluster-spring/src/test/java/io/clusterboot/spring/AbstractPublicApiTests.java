@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.clusterboot.ClusterException;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +38,11 @@ public abstract class AbstractPublicApiTests {
 	private static final Set<String> IMPLIED = Set.of("equals", "hashCode", "toString", "values", "valueOf");
 
 	private final List<Class<?>> types;
+
+	/** Tests the classes of the module in which the test runs. */
+	protected AbstractPublicApiTests() {
+		this(new ClassFileImporter().importPath("target/classes"));
+	}
 
 	protected AbstractPublicApiTests(JavaClasses classes) {
 		this.types = classes.stream()

@@ -113,7 +113,11 @@ class MembershipPagesTests {
 
 	private static List<String> publicTypesAndMethods() throws IOException {
 		List<String> names = new ArrayList<>();
-		for (String declaration : Files.readString(PUBLIC_API).strip().split("\n\n", -1)) {
+		StringBuilder listings = new StringBuilder(Files.readString(PUBLIC_API));
+		for (Path feature : Project.features()) {
+			listings.append('\n').append(Files.readString(feature.resolve("public-api.txt")));
+		}
+		for (String declaration : listings.toString().strip().split("\n\n", -1)) {
 			String type = matches(TYPE, declaration).get(0);
 			names.add(type);
 			matches(METHOD, declaration).forEach((method) -> names.add(type + "." + method));
