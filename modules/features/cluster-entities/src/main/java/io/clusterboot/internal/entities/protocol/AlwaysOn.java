@@ -151,7 +151,7 @@ final class AlwaysOn {
 	void sleep(ListedId listed) {
 		dequeue(listed);
 		listed.state = ListedId.State.ASLEEP;
-		if (listed.shard.state == Shard.State.SERVING) {
+		if (listed.shard.isServing()) {
 			boolean recent = listed.hasStarted && listed.failures <= RECENT_FAILURES;
 			((listed.wakeAt == Long.MIN_VALUE) ? this.due : recent ? this.paused : this.chronic).add(listed);
 		}

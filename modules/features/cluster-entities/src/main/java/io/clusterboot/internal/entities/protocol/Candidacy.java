@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.protocol.ShardState.Aborting;
 import io.clusterboot.internal.time.LeaseTimes;
 import io.clusterboot.internal.time.Pacing;
 import io.clusterboot.internal.time.Timing;
@@ -97,10 +98,6 @@ final class Candidacy {
 		return this.service.compareTo(Service.RETIRING) >= 0;
 	}
 
-	boolean hasGate() {
-		return this.gate != null;
-	}
-
 	boolean isBarred() {
 		return this.barred;
 	}
@@ -139,7 +136,7 @@ final class Candidacy {
 		}
 		boolean called = isLastResort() && this.type.shards.stream().anyMatch((shard) -> shard.queued > 0);
 		long due = this.gate.tick(this.peers.hosts().self(), called || !isDraining(),
-				this.type.shards.stream().anyMatch((shard) -> shard.lock != null), now);
+				this.type.shards.stream().anyMatch((shard) -> !shard.isFree()), now);
 		if (this.barred == this.gate.isOpen()) {
 			this.barred = !this.barred;
 			update(now);
@@ -155,7 +152,7 @@ final class Candidacy {
 		ShardLock probe = this.leaseProbe;
 		ShardLock any = (probe != null) ? probe
 				: this.type.shards.stream()
-					.filter((shard) -> shard.lock != null)
+					.filter((shard) -> !shard.isFree())
 					.findFirst()
 					.map(Shard::lock)
 					.orElse(null);
@@ -184,8 +181,8 @@ final class Candidacy {
 	private void watchLostShards(long now) {
 		Hosts hosts = this.peers.hosts();
 		boolean stuck = this.type.shards.stream()
-			.anyMatch((shard) -> shard.instances > 0 && (shard.state == Shard.State.FREE
-					|| (shard.state == Shard.State.ABORTING && now >= shard.until)));
+			.anyMatch((shard) -> shard.instances > 0
+					&& (shard.isFree() || (shard.state instanceof Aborting aborting && now >= aborting.releaseBy())));
 		boolean givesWay = (stuck || (this.type.alwaysOn != null && this.type.list() == null))
 				&& (hosts.up().indexOf(hosts.self()) != 0 || !this.candidates.stream().allMatch(hosts.self()::equals));
 		if (givesWay != this.givesWay) {

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement.Progress;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement.ShardTimes;
+import io.clusterboot.internal.entities.protocol.ShardState.HandingOver;
 import io.clusterboot.internal.jobs.schedule.RunRecord;
 import io.clusterboot.internal.time.PeerWait;
 import io.clusterboot.internal.time.Timing;
@@ -143,7 +144,7 @@ final class CronHandOver {
 		int room = this.maxBytes;
 		int heldBytes = 0;
 		for (Shard shard : this.type.shards) {
-			if (shard.state == Shard.State.HANDING_OVER) {
+			if (shard.state instanceof HandingOver) {
 				CronTimes times = Objects.requireNonNull(shard.times);
 				if (times.bytes() <= room) {
 					room -= times.bytes();
@@ -241,7 +242,7 @@ final class CronHandOver {
 	/** Without a successor, it is open which host gets the shard. */
 	private boolean mayBeNext(NodeId peer, Shard shard, List<NodeId> candidates) {
 		return this.peers.of(peer).listed() != null && this.peers.hosts().isReachable(peer)
-				&& ((shard.successor != null) ? peer.equals(shard.successor)
+				&& ((shard.successor() != null) ? peer.equals(shard.successor())
 						: candidates.isEmpty() || candidates.contains(peer));
 	}
 
@@ -253,8 +254,7 @@ final class CronHandOver {
 		CronTimes times = Objects.requireNonNull(shard.times);
 		keep(new Known(new ShardTimes(shard.number, times, this.range), null, this.heldAt));
 		// the next holder of a lost shard counts its runs
-		if (shard.state != Shard.State.ABORTING
-				&& candidates.stream().noneMatch((peer) -> this.peers.hasTimes(peer, shard))) {
+		if (!shard.isAborting() && candidates.stream().noneMatch((peer) -> this.peers.hasTimes(peer, shard))) {
 			countAsLost(times.owed());
 		}
 	}

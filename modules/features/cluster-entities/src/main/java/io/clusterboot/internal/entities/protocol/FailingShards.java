@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.protocol.ShardState.HandingOver;
 import io.clusterboot.internal.jobs.schedule.FailoverPause;
 import io.clusterboot.internal.time.Pacing;
 import org.jspecify.annotations.Nullable;
@@ -131,17 +132,17 @@ final class FailingShards {
 		Map<Shard, List<ListedId>> failingIds = alwaysOn.failing(FailoverPause.FAILURES);
 		// a shard that moves has lost its ids
 		this.failing.keySet()
-			.removeIf((shard) -> !failingIds.containsKey(shard) && shard.state != Shard.State.HANDING_OVER);
+			.removeIf((shard) -> !failingIds.containsKey(shard) && !(shard.state instanceof HandingOver));
 		failingIds.keySet().forEach((shard) -> this.failing.putIfAbsent(shard, now));
 		int listed = this.type.shards.stream().mapToInt((shard) -> shard.listed.size()).sum();
 		this.working = (listed > 0) ? 2 * alwaysOn.working() > listed
 				: this.passedOn.values().stream().noneMatch((move) -> remembers(move, now));
 		forget(now);
 		watchRefuges(candidates, now);
-		this.targets.keySet().removeIf((shard) -> shard.successor == null);
+		this.targets.keySet().removeIf((shard) -> shard.successor() == null);
 		for (Shard shard : this.type.shards) {
 			List<ListedId> ids = failingIds.get(shard);
-			if (ids != null && shard.successor == null && now >= this.failing.getOrDefault(shard, now) + FAILING_MS) {
+			if (ids != null && shard.successor() == null && now >= this.failing.getOrDefault(shard, now) + FAILING_MS) {
 				choose(shard, ids, now);
 			}
 		}
@@ -238,7 +239,7 @@ final class FailingShards {
 	boolean onReleased(Shard shard, long now) {
 		this.failing.remove(shard);
 		Move move = this.targets.remove(shard);
-		if (move == null || !move.target().equals(shard.successor)) {
+		if (move == null || !move.target().equals(shard.successor())) {
 			return false;
 		}
 		this.memory.start(now);

@@ -1,9 +1,11 @@
 package io.clusterboot.internal.entities.protocol;
 
-import java.util.List;
 import java.util.function.Consumer;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.protocol.ShardState.HandingOver;
+import io.clusterboot.internal.entities.protocol.ShardState.Moving;
+import io.clusterboot.internal.entities.protocol.ShardState.Serving;
 import io.clusterboot.internal.time.LeaseTimes;
 import io.clusterboot.internal.time.Timing;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * keeps serving. The successor claims it, and accepts once the leader has granted it a
  * private lock. Only then does the holder finish its calls, passivate and release. So
  * calls do not wait while a new leader withholds keys.
+ * <p>
+ * Each step returns the next state of the shard, or the same object if nothing is due.
+ * {@link Placement} then changes the shard.
  */
 final class HandOver {
 
@@ -20,7 +25,7 @@ final class HandOver {
 	private static final long STABLE_MS = 10_000;
 
 	/** How long a rebalance waits for running calls. */
-	static final long FINISH_MS = 1000;
+	private static final long FINISH_MS = 1000;
 
 	/** How long a rebalance waits for passivations: well below the timeout of a call. */
 	private static final long PASSIVATE_MS = 5000;
@@ -37,7 +42,7 @@ final class HandOver {
 	/** Spreads the activations of a rebalance, whose target has often just started. */
 	private static final long OFFER_PAUSE_MS = 50;
 
-	private static final int MAX_MOVES = 8;
+	static final int MAX_MOVES = 8;
 
 	private final HostedType type;
 
@@ -49,8 +54,6 @@ final class HandOver {
 
 	private final PreferredHosts preferred;
 
-	private final @Nullable CronHandOver cron;
-
 	private final Timing timing;
 
 	private final Consumer<Mailbox> onPostponed;
@@ -60,13 +63,12 @@ final class HandOver {
 	private long drainBy = Long.MAX_VALUE;
 
 	HandOver(HostedType type, Mailboxes mailboxes, PeerHosts peers, Candidacy candidacy, PreferredHosts preferred,
-			@Nullable CronHandOver cron, Timing timing, Consumer<Mailbox> onPostponed) {
+			Timing timing, Consumer<Mailbox> onPostponed) {
 		this.type = type;
 		this.mailboxes = mailboxes;
 		this.peers = peers;
 		this.candidacy = candidacy;
 		this.preferred = preferred;
-		this.cron = cron;
 		this.timing = timing;
 		this.onPostponed = onPostponed;
 	}
@@ -81,46 +83,46 @@ final class HandOver {
 	}
 
 	/** A shard that only waits for room among the moves follows the end of one. */
-	long offerDueAt(Shard shard) {
-		return (moveTarget(shard) != null) ? offerAt(shard) : Long.MAX_VALUE;
+	long offerDueAt(Shard shard, Serving serving) {
+		return (moveTarget(shard) != null) ? offerAt(serving) : Long.MAX_VALUE;
 	}
 
-	/**
-	 * Takes the next step with a shard of this host, and returns whether to release it.
-	 */
-	boolean step(Shard shard, long now) {
-		if (shard.state == Shard.State.HANDING_OVER) {
-			boolean ends = this.cron == null || stepHandingOver(shard, this.cron, now);
-			this.type.shardsMoved += ends ? 1 : 0;
-			return ends;
+	/** Offers a shard that has no offer, if it should be at another host. */
+	Serving offer(Shard shard, Serving serving, long now) {
+		NodeId target = (now >= offerAt(serving)) ? moveTarget(shard) : null;
+		if (target == null) {
+			return serving;
 		}
-		if (shard.state != Shard.State.SERVING) {
-			stepFinishing(shard, now);
+		if (!this.candidacy.isDraining() && this.peers.of(target).listed() == null && shard.owesCronRun()) {
+			// the target's application may list no ids, and would lose that run
+			return stay(shard, now);
 		}
-		else if (this.candidacy.isLastResort() && this.candidacy.hasBegunToRetire()) {
-			saveInPlace(shard, now);
-		}
-		else {
-			stepServing(shard, now);
-		}
-		return false;
+		this.offerAt = now + OFFER_PAUSE_MS;
+		return serving.with(new Serving.Offer(target, now + this.timing.leases().stretch(OFFER_MS)));
 	}
 
-	private void stepServing(Shard shard, long now) {
-		NodeId successor = shard.successor;
+	ShardState stepServing(Shard shard, Serving serving, long now) {
 		if (this.candidacy.isDraining() && !this.candidacy.isLastResort() && !awaitsLastRun(shard)
 				&& (this.candidacy.candidates().isEmpty() || now >= this.drainBy)) {
-			shard.enter(Shard.State.FINISHING, now, this.mailboxes, now);
+			return move(shard, Moving.Step.FINISHING, now, now);
 		}
-		else if (successor != null) {
-			if (!successor.equals(moveTarget(shard)) || now >= shard.until) {
-				shard.setSuccessor(null);
-				shard.until = now + MOVE_RETRY_MS;
-			}
-			else if (this.peers.hasAccepted(successor, shard)) {
-				shard.enter(Shard.State.FINISHING, now + FINISH_MS, this.mailboxes, now);
-			}
+		Serving.Offer offer = serving.offer();
+		if (offer == null) {
+			return serving;
 		}
+		if (!offer.successor().equals(moveTarget(shard)) || now >= offer.acceptBy()) {
+			return stay(shard, now);
+		}
+		return this.peers.hasAccepted(offer.successor(), shard)
+				? move(shard, Moving.Step.FINISHING, now + FINISH_MS, now) : serving;
+	}
+
+	static Moving move(Shard shard, Moving.Step step, long giveUpAt, long now) {
+		return new Moving(shard.lock(), shard.successor(), step, now, giveUpAt, false, now + FINISH_MS);
+	}
+
+	private static Serving stay(Shard shard, long now) {
+		return new Serving(shard.lock(), now + MOVE_RETRY_MS, null);
 	}
 
 	/**
@@ -131,99 +133,51 @@ final class HandOver {
 		return shard.runs > 0 && !this.mailboxes.allowsRuns(this.type);
 	}
 
-	/** Without a successor, a busy entity need not hold up the others in its shard. */
-	private void saveInPlace(Shard shard, long now) {
-		if (shard.duty == Shard.Duty.ALL) {
-			shard.duty = Shard.Duty.SAVING;
-			shard.setSuccessor(null);
-			this.mailboxes.onShardChanged(shard, now);
-			for (Mailbox mailbox : List.copyOf(shard.mailboxes.values())) {
-				if (mailbox.instance != null) {
-					shard.unsaved.add(mailbox);
-					this.mailboxes.end(mailbox, Turn.Kind.PASSIVATE, now);
-				}
-			}
-		}
-		if (shard.duty == Shard.Duty.SAVING && shard.unsaved.isEmpty()) {
-			shard.duty = Shard.Duty.CALLS;
-			if (this.candidacy.hasGate() && shard.mailboxes.isEmpty()) {
-				// hosts with another size of the range wait for the release
-				shard.enter(Shard.State.FINISHING, now, this.mailboxes, now);
-			}
-		}
-	}
-
-	private void stepFinishing(Shard shard, long now) {
+	ShardState stepMoving(Shard shard, Moving moving, long now) {
 		if (shard.instances == 0) {
-			shard.enter(Shard.State.HANDING_OVER, now + this.timing.of(CronHandOver.CONFIRMATION), this.mailboxes, now);
-			if (this.cron != null) {
-				this.cron.checkLocks();
-			}
+			long confirmBy = now + this.timing.of(CronHandOver.CONFIRMATION);
+			return new HandingOver(moving.lock(), moving.successor(), confirmBy, confirmBy);
 		}
-		else if (!this.candidacy.isDraining() && now >= shard.until && !shard.mayAwaitRuns(now)) {
+		if (!this.candidacy.isDraining() && now >= moving.giveUpAt() && !shard.mayAwaitRuns(now)) {
 			shard.mailboxes.values()
 				.stream()
 				.filter((mailbox) -> mailbox.turn != null)
 				.findFirst()
 				.ifPresent(this.onPostponed);
-			shard.setSuccessor(null);
-			shard.enter(Shard.State.SERVING, now + MOVE_RETRY_MS, this.mailboxes, now);
+			return stay(shard, now);
 		}
-		else if (shard.state == Shard.State.FINISHING && !shard.runsCalls()) {
-			shard.enter(Shard.State.PASSIVATING, now + PASSIVATE_MS, this.mailboxes, now);
+		if (moving.step() == Moving.Step.FINISHING && !shard.runsCalls()) {
+			return move(shard, Moving.Step.PASSIVATING, now + PASSIVATE_MS, now);
 		}
-		else if (now >= shard.unblockAt) {
+		if (now >= moving.toggleAt()) {
 			// A turn may wait for an entity that is busy with a call into this shard.
 			// The pauses double, so that turns that are merely slow can all end.
-			shard.unblocking = !shard.unblocking;
-			shard.unblockAt = now + (shard.unblocking ? UNBLOCK_MS : now - shard.since);
-			this.mailboxes.onShardChanged(shard, now);
+			return moving.toggledUntil(now + (moving.unblocking() ? now - moving.since() : UNBLOCK_MS));
 		}
+		return moving;
+	}
+
+	/** Whether the successor of a shard still takes shards, and has accepted this one. */
+	boolean isAccepted(Shard shard) {
+		NodeId successor = shard.successor();
+		return successor != null && this.candidacy.candidates().contains(successor)
+				&& this.peers.hasAccepted(successor, shard);
 	}
 
 	/**
 	 * A shard that has ended its instances without a successor still looks for one if it
 	 * has times. Its claim then waits at the leader, which may be about to leave.
 	 */
-	private boolean stepHandingOver(Shard shard, CronHandOver cron, long now) {
-		// the recipients of the times follow the announcements of other hosts
-		this.type.changed = true;
-		List<NodeId> candidates = this.candidacy.candidates();
-		long patience = this.timing.of(CronHandOver.CONFIRMATION);
-		NodeId successor = shard.successor;
-		if (successor == null || !candidates.contains(successor) || !this.peers.hasAccepted(successor, shard)) {
-			boolean offers = shard.isListed() && !this.peers.hosts().leaving() && now < shard.since + patience;
-			shard.setSuccessor(offers ? moveTarget(shard) : null);
-			if (shard.successor != null) {
-				shard.until = now + patience;
-				return false;
-			}
-		}
-		return cron.isComplete(shard, candidates) || now >= shard.until;
+	HandingOver offerLate(Shard shard, HandingOver handing, long now) {
+		boolean offers = shard.isListed() && !this.peers.hosts().leaving() && now < handing.offerBy();
+		NodeId target = offers ? moveTarget(shard) : null;
+		return new HandingOver(handing.lock(), target, handing.offerBy(),
+				(target != null) ? now + this.timing.of(CronHandOver.CONFIRMATION) : handing.releaseBy());
 	}
 
-	void offerShards(long now) {
-		for (Shard shard : this.type.shards) {
-			if (this.type.moves < MAX_MOVES && shard.state == Shard.State.SERVING && shard.successor == null
-					&& now >= offerAt(shard)) {
-				NodeId target = moveTarget(shard);
-				if (target != null && !this.candidacy.isDraining() && this.peers.of(target).listed() == null
-						&& shard.owesCronRun()) {
-					// the target's application may list no ids, and would lose that run
-					shard.until = now + MOVE_RETRY_MS;
-				}
-				else if (target != null) {
-					shard.setSuccessor(target);
-					shard.until = now + this.timing.leases().stretch(OFFER_MS);
-					this.offerAt = now + OFFER_PAUSE_MS;
-				}
-			}
-		}
-	}
-
-	private long offerAt(Shard shard) {
+	private long offerAt(Serving serving) {
 		return this.candidacy.isDraining() ? Long.MIN_VALUE
-				: Math.max(this.candidacy.stableSince() + STABLE_MS, Math.max(shard.until, this.offerAt));
+				: Math.max(this.candidacy.stableSince() + STABLE_MS, Math.max(serving.offerAt(), this.offerAt));
 	}
 
 	private @Nullable NodeId moveTarget(Shard shard) {

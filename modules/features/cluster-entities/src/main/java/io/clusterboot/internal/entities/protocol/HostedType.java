@@ -52,9 +52,6 @@ public final class HostedType {
 	/** Whether the other hosts may need a new announcement. */
 	boolean changed;
 
-	/** The shards that are offered to a successor. */
-	int moves;
-
 	/** Whether any call has arrived at this host. */
 	boolean called;
 
@@ -123,12 +120,7 @@ public final class HostedType {
 	public List<Finding> find(String id, long now) {
 		Shard shard = this.shards.get(Shards.of(id));
 		Mailbox mailbox = shard.mailboxes.get(id);
-		String place = "Shard " + shard.number + switch (shard.state) {
-			case FREE, CLAIMING -> " is not granted yet";
-			case SERVING -> shard.lapsed ? " waits for its lease" : " is served here";
-			case FINISHING, PASSIVATING, HANDING_OVER -> " is about to move";
-			case ABORTING -> " was lost";
-		};
+		String place = "Shard " + shard.number + describe(shard);
 		ListedId listed = shard.listed.get(id);
 		if (listed != null && listed.isFailing()) {
 			return List.of(new Finding("failing",
@@ -143,6 +135,13 @@ public final class HostedType {
 			return List.of(new Finding("busy", "In " + turn + " for " + (now - turn.startedAt) + " ms. " + queue));
 		}
 		return List.of(new Finding((mailbox.size() > 0) ? "waiting" : "idle", queue));
+	}
+
+	private static String describe(Shard shard) {
+		if (shard.isServing()) {
+			return shard.hasLapsed() ? " waits for its lease" : " is served here";
+		}
+		return shard.isOwned() ? " is about to move" : shard.isAborting() ? " was lost" : " is not granted yet";
 	}
 
 	public EntityStatistics statistics() {

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.entities.protocol.ShardState.Moving;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -138,7 +139,7 @@ public final class Mailboxes {
 			mailbox.add(call);
 			countBytes(mailbox, call.bytes());
 			tickBy(call.deadline(), now);
-			if (shard.state == Shard.State.FREE) {
+			if (shard.isFree()) {
 				this.placementDue.run();
 			}
 		}
@@ -282,8 +283,9 @@ public final class Mailboxes {
 			return (mailbox.instance == null && shard.type.backoff.delays(mailbox.id, now)) ? this.parked
 					: lane(mailbox, depth).waiting;
 		}
-		if (mailbox.instance != null && (mailbox.ending != null || shard.state == Shard.State.PASSIVATING)) {
-			return (shard.lapsed && mailbox.ending != Turn.Kind.DISCARD) ? this.parked : shard.type.endings.waiting;
+		if (mailbox.instance != null && (mailbox.ending != null || shard.isMoving(Moving.Step.PASSIVATING))) {
+			return (shard.hasLapsed() && mailbox.ending != Turn.Kind.DISCARD) ? this.parked
+					: shard.type.endings.waiting;
 		}
 		return (mailbox.size() > 0) ? this.parked : null;
 	}
@@ -377,8 +379,7 @@ public final class Mailboxes {
 			schedule(mailbox, now);
 			return null;
 		}
-		if (mailbox.ending != Turn.Kind.DISCARD && !mailbox.shard.lock().isHeld()) {
-			mailbox.shard.lapsed = true;
+		if (mailbox.ending != Turn.Kind.DISCARD && !mailbox.shard.checkLease()) {
 			this.placementDue.run();
 			schedule(mailbox, now);
 			return null;
@@ -419,7 +420,7 @@ public final class Mailboxes {
 		turn.lane.running--;
 		Shard shard = turn.mailbox().shard;
 		shard.pendingTurns++;
-		shard.mayStillWork |= turn.isAborted();
+		shard.stages++;
 	}
 
 	public List<Turn> runningTurns() {
@@ -478,8 +479,7 @@ public final class Mailboxes {
 			turn.lane.running--;
 		}
 		schedule(mailbox, now);
-		if (shard.state != Shard.State.SERVING
-				&& (shard.instances == 0 || (shard.state == Shard.State.FINISHING && !shard.runsCalls()))) {
+		if (shard.hasDrained()) {
 			this.placementDue.run();
 		}
 	}
@@ -533,6 +533,17 @@ public final class Mailboxes {
 		schedule(mailbox, now);
 	}
 
+	/** Passivates the present instances of a shard, which count as unsaved until then. */
+	void save(Shard shard, long now) {
+		onShardChanged(shard, now);
+		for (Mailbox mailbox : List.copyOf(shard.mailboxes.values())) {
+			if (mailbox.instance != null) {
+				shard.unsaved.add(mailbox);
+				end(mailbox, Turn.Kind.PASSIVATE, now);
+			}
+		}
+	}
+
 	private void removeInstance(Mailbox mailbox) {
 		mailbox.instance = null;
 		mailbox.ending = null;
@@ -553,7 +564,7 @@ public final class Mailboxes {
 			Arrays.fill(this.admitted, 0);
 		}
 		for (Mailbox mailbox : List.copyOf(shard.mailboxes.values())) {
-			if (shard.state == Shard.State.ABORTING && mailbox.instance != null) {
+			if (shard.isAborting() && mailbox.instance != null) {
 				end(mailbox, Turn.Kind.DISCARD, now);
 				Turn turn = mailbox.turn;
 				if (turn != null && turn.kind() != Turn.Kind.DISCARD && !turn.isAborted()) {
@@ -629,7 +640,7 @@ public final class Mailboxes {
 			cause = "it was busy with " + mailbox.turn;
 		}
 		else if (mailbox.place.isIn(this.parked)) {
-			cause = (shard.state == Shard.State.SERVING) ? "its last activation had failed"
+			cause = shard.isServing() ? "its last activation had failed"
 					: "its shard was moving, and waited for another entity";
 		}
 		return reject(mailbox, Reason.TIMEOUT, "the time ended while " + cause);

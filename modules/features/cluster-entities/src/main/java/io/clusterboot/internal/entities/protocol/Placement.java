@@ -7,6 +7,12 @@ import java.util.function.Function;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.protocol.Candidacy.Service;
 import io.clusterboot.internal.entities.protocol.CronHandOver.Announced;
+import io.clusterboot.internal.entities.protocol.ShardState.Aborting;
+import io.clusterboot.internal.entities.protocol.ShardState.Claiming;
+import io.clusterboot.internal.entities.protocol.ShardState.Free;
+import io.clusterboot.internal.entities.protocol.ShardState.HandingOver;
+import io.clusterboot.internal.entities.protocol.ShardState.Moving;
+import io.clusterboot.internal.entities.protocol.ShardState.Serving;
 import io.clusterboot.internal.time.LeaseTimes;
 import io.clusterboot.internal.time.Pacing;
 import io.clusterboot.internal.time.PeerWait;
@@ -15,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which shards of one type this host claims, serves and hands over. Inputs only
- * record facts, and {@link #tick} derives each step from them.
+ * record facts, and {@link #tick} derives each step from them. No other class changes a
+ * {@link ShardState}.
  * <p>
  * A host claims a shard when a call for it arrives and it knows no holder, or when the
  * holder offers it. {@link HandOver} is the part of that holder.
@@ -114,7 +121,7 @@ public final class Placement {
 		// the other half of a message is more than the rest of an announcement needs
 		this.cron = (type.scheduler == null || type.scheduler.cronRules().isEmpty()) ? null : new CronHandOver(type,
 				this.peers, timing, (gate != null) ? gate.size : 0, output.maxPayloadBytes() / 2, now);
-		this.handOver = new HandOver(type, mailboxes, this.peers, this.candidacy, this.preferred, this.cron, timing,
+		this.handOver = new HandOver(type, mailboxes, this.peers, this.candidacy, this.preferred, timing,
 				output::onMovePostponed);
 		this.candidacy.update(now);
 	}
@@ -200,8 +207,8 @@ public final class Placement {
 
 	/** Whether this host has drained, and has neither locks nor instances. */
 	public boolean isDrained() {
-		return this.candidacy.service() == Service.DRAINING && this.type.shards.stream()
-			.allMatch((shard) -> shard.state == Shard.State.FREE && shard.instances == 0);
+		return this.candidacy.service() == Service.DRAINING
+				&& this.type.shards.stream().allMatch((shard) -> shard.isFree() && shard.instances == 0);
 	}
 
 	/** Whether this host holds the shard of an id, or is the one to claim it. */
@@ -213,8 +220,8 @@ public final class Placement {
 	/** While this host waits for a lock, the others probably wait for theirs too. */
 	private void watchOrphans(long now) {
 		boolean orphans = this.type.alwaysOn != null && this.candidacy.candidates().contains(this.peers.hosts().self())
-				&& this.type.shards.stream().anyMatch(this::isOrphan) && this.type.shards.stream()
-					.noneMatch((shard) -> shard.state == Shard.State.CLAIMING && isOrphan(shard));
+				&& this.type.shards.stream().anyMatch(this::isOrphan)
+				&& this.type.shards.stream().noneMatch((shard) -> shard.state instanceof Claiming && isOrphan(shard));
 		this.adoptAt = orphans ? Math.min(this.adoptAt, now + this.timing.of(ORPHAN)) : Long.MAX_VALUE;
 	}
 
@@ -243,21 +250,22 @@ public final class Placement {
 		this.preferred.updatePlan();
 		BitSet accepted = new BitSet();
 		for (Shard shard : this.type.shards) {
-			Shard.State before;
+			ShardState before;
 			do {
 				before = shard.state;
 				step(shard, now);
 			}
-			while (shard.state != before);
+			while (!shard.state.continues(before));
 			updateRedirect(shard, now);
-			accepted.set(shard.number, shard.probe != null && shard.probe.token() != 0);
+			accepted.set(shard.number, shard.state instanceof Claiming claiming && claiming.probe() != null
+					&& claiming.probe().token() != 0);
 		}
-		this.handOver.offerShards(now);
+		offerShards(now);
 		watchOrphans(now);
 		// the steps may have freed the last shard
 		long gateDue = this.candidacy.watchGate(now);
 		if (!this.involved && (this.type.called || this.type.alwaysOn != null
-				|| this.type.shards.stream().anyMatch((shard) -> shard.lock != null))) {
+				|| this.type.shards.stream().anyMatch((shard) -> !shard.isFree()))) {
 			this.involved = true;
 			this.type.changed = true;
 		}
@@ -301,7 +309,7 @@ public final class Placement {
 		this.peers.update(this.involved, (peer) -> {
 			Announced cron = runs.apply(peer);
 			return new ShardAnnouncement.Content(refusing, held,
-					this.type.shardsWith((shard) -> peer.equals(shard.successor)), accepted,
+					this.type.shardsWith((shard) -> peer.equals(shard.successor())), accepted,
 					(this.type.alwaysOn == null) ? null : new ShardAnnouncement.Listed(this.failing.isWorking(), failed,
 							lent, cron.handed(), cron.progress()));
 		});
@@ -312,43 +320,67 @@ public final class Placement {
 	}
 
 	private long dueAt(Shard shard, long now) {
-		return switch (shard.state) {
-			case FREE -> (shard.instances > 0) ? now + TICK_MS : ahead(shard.until, now);
-			case CLAIMING ->
-				now + ((shard.probe == null && this.peers.isOffered(shard.number)) ? URGENT_TICK_MS : TICK_MS);
-			case SERVING -> (shard.lapsed || shard.duty == Shard.Duty.SAVING) ? now + URGENT_TICK_MS
-					: (shard.successor != null) ? now + TICK_MS : ahead(this.handOver.offerDueAt(shard), now);
-			case FINISHING, PASSIVATING, HANDING_OVER, ABORTING -> now + URGENT_TICK_MS;
-		};
+		if (shard.state instanceof Free free) {
+			return (shard.instances > 0) ? now + TICK_MS : ahead(free.claimAt(), now);
+		}
+		if (shard.state instanceof Claiming claiming) {
+			return now + ((claiming.probe() == null && this.peers.isOffered(shard.number)) ? URGENT_TICK_MS : TICK_MS);
+		}
+		if (shard.state instanceof Serving serving && !shard.hasLapsed() && shard.duty != Shard.Duty.SAVING) {
+			return (serving.offer() != null) ? now + TICK_MS : ahead(this.handOver.offerDueAt(shard, serving), now);
+		}
+		return now + URGENT_TICK_MS;
 	}
 
 	private void step(Shard shard, long now) {
 		if (shard.isOwned() && shard.lock().isLost()) {
 			abort(shard, now + this.timing.leases().stretch(ABORT_MS), now);
 		}
-		if (shard.lapsed && shard.isOwned() && shard.lock().isHeld()) {
-			shard.lapsed = false;
+		if (shard.recover()) {
 			this.mailboxes.onShardChanged(shard, now);
 		}
-		switch (shard.state) {
-			case FREE -> {
-				if (now >= shard.until && wants(shard, now)) {
-					ShardLock lock = this.output.claim(this.type.name + "/" + shard.number);
-					shard.lock = (this.gate != null) ? this.gate.guard(lock) : lock;
-					shard.enter(Shard.State.CLAIMING, now, this.mailboxes, now);
-				}
-			}
-			case CLAIMING -> stepClaiming(shard, now);
-			case SERVING, FINISHING, PASSIVATING, HANDING_OVER -> {
-				if (this.handOver.step(shard, now)) {
-					release(shard, now, now);
-				}
-			}
-			case ABORTING -> {
-				if ((shard.instances == 0 && !shard.mayStillWork) || now >= shard.until) {
-					release(shard, now, now);
-				}
-			}
+		if (shard.state instanceof Free free) {
+			stepFree(shard, free, now);
+		}
+		else if (shard.state instanceof Claiming claiming) {
+			stepClaiming(shard, claiming, now);
+		}
+		else if (shard.state instanceof Serving serving) {
+			stepServing(shard, serving, now);
+		}
+		else if (shard.state instanceof Moving moving) {
+			stepMoving(shard, moving, now);
+		}
+		else if (shard.state instanceof HandingOver handing) {
+			stepHandingOver(shard, handing, now);
+		}
+		else {
+			stepAborting(shard, (Aborting) shard.state, now);
+		}
+	}
+
+	/**
+	 * Changes the state of a shard, and notifies the hosts and mailboxes that it
+	 * concerns.
+	 */
+	private void change(Shard shard, ShardState next, long now) {
+		ShardState former = shard.state;
+		if (next == former) {
+			return;
+		}
+		shard.state = next;
+		boolean begins = !next.continues(former);
+		this.type.changed |= begins || !Objects.equals(next.successor(), former.successor());
+		// only the details of a move decide which calls the shard admits
+		if (begins || next instanceof Moving) {
+			this.mailboxes.onShardChanged(shard, now);
+		}
+	}
+
+	private void stepFree(Shard shard, Free free, long now) {
+		if (now >= free.claimAt() && wants(shard, now)) {
+			ShardLock lock = this.output.claim(this.type.name + "/" + shard.number);
+			change(shard, new Claiming((this.gate != null) ? this.gate.guard(lock) : lock, null), now);
 		}
 	}
 
@@ -360,7 +392,7 @@ public final class Placement {
 		if (isLastResort()) {
 			return !this.candidacy.isBarred() && (shard.queued > 0 || shard.keepsRedirecting(now));
 		}
-		boolean called = shard.queued > 0 || shard.state == Shard.State.CLAIMING
+		boolean called = shard.queued > 0 || shard.state instanceof Claiming
 				|| (shard.isListed() && (now >= this.adoptAt || this.preferred.isSelf(shard)));
 		if (shard.isListed() && this.peers.isHolderSilent(shard.number)) {
 			return !this.candidacy.refusesShards();
@@ -369,26 +401,27 @@ public final class Placement {
 				|| (called && this.peers.holder(shard.number) == null));
 	}
 
-	private void stepClaiming(Shard shard, long now) {
-		if (shard.lock().isLost() || (shard.probe != null && shard.probe.isLost())) {
+	private void stepClaiming(Shard shard, Claiming claiming, long now) {
+		ShardLock lock = claiming.lock();
+		if (lock.isLost() || (claiming.probe() != null && claiming.probe().isLost())) {
 			release(shard, now + CLAIM_RETRY_MS, now);
 		}
-		else if (shard.lock().token() != 0) {
+		else if (lock.token() != 0) {
 			releaseProbe(shard);
 			shard.duty = this.candidacy.hasBegunToRetire() ? Shard.Duty.CALLS : Shard.Duty.ALL;
 			if (this.cron != null) {
 				this.cron.onGranted(shard, now);
 			}
 			// hosts with different lists must not pass a shard to and fro
-			shard.enter(Shard.State.SERVING, shard.isListed() ? now + HandOver.MOVE_RETRY_MS : now, this.mailboxes,
-					now);
+			change(shard, new Serving(lock, shard.isListed() ? now + HandOver.MOVE_RETRY_MS : now, null), now);
 		}
 		else if (!wants(shard, now)) {
 			release(shard, now, now);
 		}
-		else if (shard.probe == null && this.peers.isOffered(shard.number) && isReadyFor(shard, now)) {
+		else if (claiming.probe() == null && this.peers.isOffered(shard.number) && isReadyFor(shard, now)) {
 			this.acceptAt = now + FIRST_CALL_MS / (1 + this.type.shardsWith(Shard::isOwned).cardinality());
-			shard.probe = this.output.claim(this.type.name + "/" + shard.number + "/" + this.peers.hosts().self());
+			ShardLock probe = this.output.claim(this.type.name + "/" + shard.number + "/" + this.peers.hosts().self());
+			change(shard, new Claiming(lock, probe), now);
 		}
 	}
 
@@ -402,6 +435,71 @@ public final class Placement {
 				|| (this.type.scheduler != null && !this.mailboxes.allowsRuns());
 		NodeId holder = this.peers.holder(shard.number);
 		return !warmsUp || holder == null || this.peers.of(holder).refusing();
+	}
+
+	private void offerShards(long now) {
+		int moves = this.type.shardsWith((shard) -> shard.successor() != null).cardinality();
+		for (Shard shard : this.type.shards) {
+			if (moves < HandOver.MAX_MOVES && shard.state instanceof Serving serving && serving.offer() == null) {
+				change(shard, this.handOver.offer(shard, serving, now), now);
+				moves += (shard.successor() != null) ? 1 : 0;
+			}
+		}
+	}
+
+	private void stepServing(Shard shard, Serving serving, long now) {
+		if (isLastResort() && this.candidacy.hasBegunToRetire()) {
+			saveInPlace(shard, serving, now);
+		}
+		else {
+			change(shard, this.handOver.stepServing(shard, serving, now), now);
+		}
+	}
+
+	/** Without a successor, a busy entity need not hold up the others in its shard. */
+	private void saveInPlace(Shard shard, Serving serving, long now) {
+		if (shard.duty == Shard.Duty.ALL) {
+			shard.duty = Shard.Duty.SAVING;
+			this.type.changed = true;
+			change(shard, serving.with(null), now);
+			this.mailboxes.save(shard, now);
+		}
+		if (shard.duty == Shard.Duty.SAVING && shard.unsaved.isEmpty()) {
+			shard.duty = Shard.Duty.CALLS;
+			if (this.gate != null && shard.mailboxes.isEmpty()) {
+				// hosts with another size of the range wait for the release
+				change(shard, HandOver.move(shard, Moving.Step.FINISHING, now, now), now);
+			}
+		}
+	}
+
+	private void stepMoving(Shard shard, Moving moving, long now) {
+		change(shard, this.handOver.stepMoving(shard, moving, now), now);
+		if (this.cron != null && shard.state instanceof HandingOver) {
+			this.cron.checkLocks();
+		}
+	}
+
+	private void stepHandingOver(Shard shard, HandingOver handing, long now) {
+		// the recipients of the times follow the announcements of other hosts
+		this.type.changed = true;
+		if (this.cron != null && !this.handOver.isAccepted(shard)) {
+			change(shard, this.handOver.offerLate(shard, handing, now), now);
+			if (shard.successor() != null) {
+				return;
+			}
+		}
+		if (this.cron == null || this.cron.isComplete(shard, this.candidacy.candidates())
+				|| now >= handing.releaseBy()) {
+			this.type.shardsMoved++;
+			release(shard, now, now);
+		}
+	}
+
+	private void stepAborting(Shard shard, Aborting aborting, long now) {
+		if ((shard.hasDrained() && shard.stages == aborting.endedStages()) || now >= aborting.releaseBy()) {
+			release(shard, now, now);
+		}
 	}
 
 	private void updateRedirect(Shard shard, long now) {
@@ -419,31 +517,26 @@ public final class Placement {
 		}
 	}
 
-	private void abort(Shard shard, long until, long now) {
+	private void abort(Shard shard, long releaseBy, long now) {
 		this.type.shardsLost++;
-		shard.setSuccessor(null);
-		shard.mayStillWork = shard.pendingTurns > 0;
-		shard.enter(Shard.State.ABORTING, until, this.mailboxes, now);
+		change(shard, new Aborting(shard.lock(), releaseBy, shard.stages - shard.pendingTurns), now);
 	}
 
-	private void release(Shard shard, long pauseUntil, long now) {
-		if (this.cron != null && shard.state != Shard.State.CLAIMING) {
+	private void release(Shard shard, long claimAt, long now) {
+		if (this.cron != null && !(shard.state instanceof Claiming)) {
 			this.cron.onReleased(shard, this.candidacy.candidates());
 		}
 		if (this.failing.onReleased(shard, now)) {
-			this.output.onFailingShardMoved(Objects.requireNonNull(shard.successor));
+			this.output.onFailingShardMoved(Objects.requireNonNull(shard.successor()));
 		}
 		shard.lock().release();
-		shard.lock = null;
 		releaseProbe(shard);
-		shard.setSuccessor(null);
-		shard.enter(Shard.State.FREE, pauseUntil, this.mailboxes, now);
+		change(shard, new Free(claimAt), now);
 	}
 
 	private static void releaseProbe(Shard shard) {
-		if (shard.probe != null) {
-			shard.probe.release();
-			shard.probe = null;
+		if (shard.state instanceof Claiming claiming && claiming.probe() != null) {
+			claiming.probe().release();
 		}
 	}
 

@@ -53,7 +53,7 @@ final class PreferredHosts {
 	@Nullable NodeId of(Shard shard) {
 		List<NodeId> candidates = this.candidacy.candidates();
 		if (shard.isListed()) {
-			NodeId chosen = (shard.successor != null) ? shard.successor : this.failing.targetOf(shard);
+			NodeId chosen = (shard.successor() != null) ? shard.successor() : this.failing.targetOf(shard);
 			return (chosen != null && candidates.contains(chosen)) ? chosen : this.plan[shard.number];
 		}
 		if (this.type.alwaysOn != null && shard.isOwned() && candidates.contains(this.peers.hosts().self())) {
@@ -84,7 +84,7 @@ final class PreferredHosts {
 		@Nullable NodeId[] holders = new NodeId[Shards.COUNT];
 		for (Shard shard : this.type.shards) {
 			holders[shard.number] = shard.isOwned()
-					? Objects.requireNonNullElse(shard.successor, this.peers.hosts().self())
+					? Objects.requireNonNullElse(shard.successor(), this.peers.hosts().self())
 					: this.peers.holder(shard.number);
 		}
 		List<NodeId> candidates = this.candidacy.candidates();

@@ -168,7 +168,7 @@ public final class RunScheduler {
 	}
 
 	private void updateQueues(Shard shard) {
-		boolean serves = shard.state == Shard.State.SERVING && shard.duty == Shard.Duty.ALL;
+		boolean serves = shard.isServing() && shard.duty == Shard.Duty.ALL;
 		for (ListedId listed : shard.listed.values()) {
 			for (ScheduledRun run : listed.runs) {
 				if (!serves || !this.mailboxes.allowsRuns(shard.type)) {
@@ -264,7 +264,7 @@ public final class RunScheduler {
 	}
 
 	private static void queue(ScheduledRun run, boolean hasHadTurn) {
-		if (run.listed.shard.state == Shard.State.SERVING) {
+		if (run.listed.shard.isServing()) {
 			run.failing = run.listed.isFailing();
 			run.schedule.lane().add(run, hasHadTurn);
 			if (hasHadTurn) {
@@ -300,10 +300,9 @@ public final class RunScheduler {
 	/** Announces a run whose turn has come. Unless it may start, it leaves its lane. */
 	private boolean mayStart(ScheduledRun run) {
 		Shard shard = run.listed.shard;
-		if (run.number == 0 && !shard.lock().isHeld()) {
+		if (run.number == 0 && !shard.checkLease()) {
 			// the next holder would leave out a run that cannot start here
 			run.withdraw();
-			shard.lapsed = true;
 			this.mailboxes.onPlacementDue();
 			return false;
 		}

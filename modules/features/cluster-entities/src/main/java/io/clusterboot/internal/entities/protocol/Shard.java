@@ -3,16 +3,22 @@ package io.clusterboot.internal.entities.protocol;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.protocol.ShardState.Aborting;
+import io.clusterboot.internal.entities.protocol.ShardState.Claimed;
+import io.clusterboot.internal.entities.protocol.ShardState.Free;
+import io.clusterboot.internal.entities.protocol.ShardState.Moving;
+import io.clusterboot.internal.entities.protocol.ShardState.Owned;
+import io.clusterboot.internal.entities.protocol.ShardState.Serving;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One shard at this host. {@link Placement} and {@link HandOver} set its state, and
- * {@link Mailboxes} count what it contains.
+ * One shard at this host. Only {@link Placement} changes its {@link #state}, its
+ * {@link #duty} and its {@link #redirect}. {@link Mailboxes} count what it contains, ask
+ * whether it {@link #admits} a call, and report when it {@link #hasDrained}.
  */
 final class Shard {
 
@@ -52,46 +58,31 @@ final class Shard {
 	/** The scheduled runs that are in its mailboxes, or run. */
 	int runs;
 
-	State state = State.FREE;
+	ShardState state = new Free(Long.MIN_VALUE);
 
-	/** Null while the shard is free. */
-	@Nullable ShardLock lock;
+	/** Only advances, and outlasts a lock. */
+	Duty duty = Duty.ALL;
 
 	/**
-	 * A private lock, whose grant proves that the leader knows the claim and grants keys.
+	 * The answer to all calls; null if this host queues them. After each tick, it is null
+	 * for a shard that is owned.
 	 */
-	@Nullable ShardLock probe;
-
-	/** The host to which the shard is offered. */
-	@Nullable NodeId successor;
-
-	/** The end of the present step, or of the pause before the next attempt. */
-	long until = Long.MIN_VALUE;
-
-	/** The answer to all calls; null if this host queues them. */
 	Reply.@Nullable Redirect redirect;
-
-	/** Whether a turn has found the lease invalid, so that the others need not ask. */
-	boolean lapsed;
-
-	/** Whether a stage was cancelled, which does not prove that its work has ended. */
-	boolean mayStillWork;
-
-	Duty duty = Duty.ALL;
 
 	/** The mailboxes whose instances have yet to end for {@link Duty#SAVING}. */
 	final Set<Mailbox> unsaved = new HashSet<>();
 
-	/** When the present state began. */
-	long since;
+	/** The calls that have ever returned a stage. */
+	long stages;
 
-	/** Whether a hand-over that is stuck admits further calls for a moment. */
-	boolean unblocking;
-
-	/** When {@link #unblocking} changes. */
-	long unblockAt;
-
+	/** Those of them that have yet to end. */
 	int pendingTurns;
+
+	/**
+	 * Whether a turn has found the lease invalid, so that the others need not ask. It
+	 * outlasts a lock, as the lease belongs to the process.
+	 */
+	private boolean lapsed;
 
 	private long redirectsSince;
 
@@ -112,33 +103,61 @@ final class Shard {
 		this.number = number;
 	}
 
+	/** Returns the lock of a shard that is not free. */
 	ShardLock lock() {
-		return Objects.requireNonNull(this.lock);
+		return ((Claimed) this.state).lock();
 	}
 
-	void enter(State next, long until, Mailboxes mailboxes, long now) {
-		this.state = next;
-		this.until = until;
-		this.since = now;
-		this.unblocking = false;
-		this.unblockAt = now + HandOver.FINISH_MS;
-		this.type.changed = true;
-		mailboxes.onShardChanged(this, now);
+	@Nullable NodeId successor() {
+		return this.state.successor();
 	}
 
-	void setSuccessor(@Nullable NodeId next) {
-		this.type.moves += ((next != null) ? 1 : 0) - ((this.successor != null) ? 1 : 0);
-		this.successor = next;
-		this.type.changed = true;
+	boolean isFree() {
+		return this.state instanceof Free;
 	}
 
 	boolean isOwned() {
-		return hasEntities() || this.state == State.HANDING_OVER;
+		return this.state instanceof Owned;
+	}
+
+	boolean isServing() {
+		return this.state instanceof Serving;
+	}
+
+	boolean isMoving(Moving.Step step) {
+		return this.state instanceof Moving moving && moving.step() == step;
+	}
+
+	boolean isAborting() {
+		return this.state instanceof Aborting;
 	}
 
 	/** Whether it is owned, and its instances have not ended for a move. */
 	boolean hasEntities() {
-		return this.state == State.SERVING || this.state == State.FINISHING || this.state == State.PASSIVATING;
+		return isServing() || this.state instanceof Moving;
+	}
+
+	/** Whether the calls or the instances for which its state waits have ended. */
+	boolean hasDrained() {
+		return !isServing() && (this.instances == 0 || (isMoving(Moving.Step.FINISHING) && !runsCalls()));
+	}
+
+	/** Whether work may start. If not, the shard admits no call until it recovers. */
+	boolean checkLease() {
+		boolean held = lock().isHeld();
+		this.lapsed |= !held;
+		return held;
+	}
+
+	/** Returns whether a lapse has ended with this call. */
+	boolean recover() {
+		boolean recovers = this.lapsed && isOwned() && lock().isHeld();
+		this.lapsed &= !recovers;
+		return recovers;
+	}
+
+	boolean hasLapsed() {
+		return this.lapsed;
 	}
 
 	/** Whether it has ids that are always on, wherever it is. */
@@ -152,7 +171,7 @@ final class Shard {
 	 */
 	boolean mayAwaitRuns(long now) {
 		long longest = (this.listed.size() == 1 && this.instances == 1) ? LONGEST_SOLE_RUN_MS : LONGEST_RUN_MS;
-		return this.state == State.FINISHING && isListed()
+		return isMoving(Moving.Step.FINISHING) && isListed()
 				&& this.mailboxes.values()
 					.stream()
 					.allMatch((mailbox) -> (mailbox.turn == null || now < mailbox.turn.startedAt + longest)
@@ -196,12 +215,12 @@ final class Shard {
 	 * the shard becomes quiet under any load.
 	 */
 	boolean admits(int depth) {
-		if (this.lapsed || this.state == State.SERVING) {
+		if (this.lapsed || isServing()) {
 			return !this.lapsed;
 		}
 		// a call from the continuation of a stage looks like one from outside
-		return isOwned() && this.instances > 0
-				&& (depth > lowestDepth() || (this.unblocking && (depth > 0 || this.pendingTurns > 0)));
+		return this.state instanceof Moving moving && this.instances > 0
+				&& (depth > lowestDepth() || (moving.unblocking() && (depth > 0 || this.pendingTurns > 0)));
 	}
 
 	private int lowestDepth() {
@@ -222,31 +241,6 @@ final class Shard {
 
 		/** It serves calls, and wakes no listed id. */
 		CALLS
-
-	}
-
-	enum State {
-
-		/** This host has no claim. */
-		FREE,
-
-		/** This host waits for the lock. */
-		CLAIMING,
-
-		/** Calls run while the lease is valid. */
-		SERVING,
-
-		/** The running calls finish, so that the shard can move. */
-		FINISHING,
-
-		/** The instances are passivated, so that the shard can move. */
-		PASSIVATING,
-
-		/** The next holder gets the times of the cron runs. */
-		HANDING_OVER,
-
-		/** The turns are interrupted, and the instances are discarded. */
-		ABORTING
 
 	}
 

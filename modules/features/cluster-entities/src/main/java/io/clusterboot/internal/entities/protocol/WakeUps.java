@@ -38,7 +38,7 @@ final class WakeUps {
 		for (ListedId listed : List.copyOf(shard.listed.values())) {
 			boolean stays = ids.contains(listed.id);
 			Mailbox mailbox = shard.mailboxes.get(listed.id);
-			boolean withdrawn = mailbox != null && (!stays || shard.state != Shard.State.SERVING)
+			boolean withdrawn = mailbox != null && (!stays || !shard.isServing())
 					&& !this.mailboxes.take(mailbox, listed::equals).isEmpty();
 			if (!stays) {
 				shard.listed.remove(listed.id);
@@ -92,7 +92,7 @@ final class WakeUps {
 					}
 				}
 				else {
-					if (listed.state == ListedId.State.ASLEEP && listed.shard.state == Shard.State.SERVING) {
+					if (listed.state == ListedId.State.ASLEEP && listed.shard.isServing()) {
 						// a call has activated it, so there is no reason to wait
 						wake(listed, alwaysOn, now);
 					}

@@ -5,8 +5,8 @@
  * makes an entity unique: all that hosts announce to each other is advice.
  * <p>
  * A caller chooses a host with {@code Routes}. There, {@code Mailboxes} queue the call
- * and decide what runs next, while {@code Placement} claims shards and its
- * {@code HandOver} gives them away.
+ * and decide what runs next. {@code Placement} leads each shard through its
+ * {@code ShardState}s, and asks its {@code HandOver} for the steps that give one away.
  * <p>
  * Listed ids need no caller. {@code AlwaysOn} wakes them, {@code RunScheduler} queues
  * their scheduled runs, and {@code CronHandOver} passes the times of those to the next
