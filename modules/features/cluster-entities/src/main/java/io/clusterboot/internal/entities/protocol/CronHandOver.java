@@ -127,13 +127,14 @@ final class CronHandOver {
 		}
 	}
 
-	/** This host starts no further run. */
-	void stop(long now) {
-		if (!this.stopped) {
-			this.stopped = true;
-			this.promises.promiseForGood(time(), now);
-			this.type.changed = true;
+	/** This host starts no further run. Returns whether that is new. */
+	boolean stop(long now) {
+		if (this.stopped) {
+			return false;
 		}
+		this.stopped = true;
+		this.promises.promiseForGood(time(), now);
+		return true;
 	}
 
 	/** Returns the part of the announcement for each peer. */
@@ -178,9 +179,9 @@ final class CronHandOver {
 		CronTimes proven = (known != null) ? provenTimes(known, former, time, now) : null;
 		long token = shard.lock().token();
 		// even times without proof name runs that a host with a fast clock has done early
-		shard.times = (proven != null) ? proven.heldUnder(token) : CronTimes.unknown(token, this.rules, time)
+		CronTimes times = (proven != null) ? proven.heldUnder(token) : CronTimes.unknown(token, this.rules, time)
 			.doneBy((known != null) ? known.of().times().until() : time);
-		shard.progress = null;
+		this.scheduler.onGranted(shard, times);
 		if (proven != null) {
 			countAsLost(proven.running());
 			// a deployment has renamed, changed or removed the schedule

@@ -8,7 +8,10 @@ import java.util.stream.IntStream;
 import io.clusterboot.internal.sharing.Finding;
 import org.jspecify.annotations.Nullable;
 
-/** The shards and the instances of one type at this host. */
+/**
+ * The shards and the instances of one type at this host. {@link Mailboxes} change its
+ * fields, unless these name another class.
+ */
 public final class HostedType {
 
 	/** Each call may wait for a chain of this many nested ones. */
@@ -43,22 +46,21 @@ public final class HostedType {
 	/** For instances that end while no call waits for them. */
 	final Lane endings;
 
-	/** Null unless it lists few ids. */
+	/** Null unless it lists few ids. {@link PreferredHosts} set it. */
 	PreferredHosts.@Nullable Loads loads;
 
 	/** Whether this host stops, and leaves the scheduled runs to another one. */
 	boolean yieldsRuns;
 
-	/** Whether the other hosts may need a new announcement. */
-	boolean changed;
-
 	/** Whether any call has arrived at this host. */
 	boolean called;
 
+	/** Includes those that are being activated, and those that end. */
 	int instances;
 
 	int endingInstances;
 
+	/** The size of the calls that wait or run. */
 	long bytes;
 
 	long activations;
@@ -69,10 +71,12 @@ public final class HostedType {
 
 	long rejections;
 
+	/** {@link Placement} counts these and the lost ones. */
 	long shardsMoved;
 
 	long shardsLost;
 
+	/** Each {@link Mailbox} counts its own. */
 	long timersDropped;
 
 	HostedType(String name, long idleTimeoutMs, boolean alwaysOn, @Nullable RunScheduler scheduler,

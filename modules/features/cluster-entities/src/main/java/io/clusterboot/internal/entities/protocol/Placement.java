@@ -97,6 +97,9 @@ public final class Placement {
 
 	private boolean refusing;
 
+	/** Whether the other hosts may need a new announcement. */
+	private boolean changed;
+
 	/** When the listed ids are next reviewed. */
 	private long reviewAt = Long.MIN_VALUE;
 
@@ -132,7 +135,7 @@ public final class Placement {
 			if (this.cron != null) {
 				this.cron.onHosts(now);
 			}
-			this.type.changed = true;
+			this.changed = true;
 			this.candidacy.update(now);
 			if (hosts.leaving()) {
 				// the leader soon ignores this node, so there is no time for offers
@@ -142,7 +145,7 @@ public final class Placement {
 	}
 
 	public void onAnnouncement(NodeId from, ShardAnnouncement announcement, long now) {
-		this.type.changed |= this.peers.onAnnouncement(from, announcement);
+		this.changed |= this.peers.onAnnouncement(from, announcement);
 		if (this.cron != null) {
 			this.cron.onAnnouncement(from, announcement, now);
 		}
@@ -237,6 +240,7 @@ public final class Placement {
 		this.candidacy.tick(now);
 		if (this.type.scheduler != null) {
 			this.mailboxes.yieldRuns(this.type, this.candidacy.service() == Service.STOPPING && !isLastResort(), now);
+			this.changed |= this.type.scheduler.takeNews();
 		}
 		long watchAt = (this.type.alwaysOn != null) ? this.peers.watchNeighbours(this.candidacy.candidates(), now)
 				: Long.MAX_VALUE;
@@ -245,7 +249,7 @@ public final class Placement {
 			review(now);
 		}
 		if (this.cron != null && this.candidacy.service() != Service.ACTIVE && !this.mailboxes.allowsRuns()) {
-			this.cron.stop(now);
+			this.changed |= this.cron.stop(now);
 		}
 		this.preferred.updatePlan();
 		BitSet accepted = new BitSet();
@@ -267,11 +271,11 @@ public final class Placement {
 		if (!this.involved && (this.type.called || this.type.alwaysOn != null
 				|| this.type.shards.stream().anyMatch((shard) -> !shard.isFree()))) {
 			this.involved = true;
-			this.type.changed = true;
+			this.changed = true;
 		}
 		boolean refusing = this.candidacy.refusesShards();
-		if (this.type.changed || refusing != this.refusing || !accepted.equals(this.accepted)) {
-			this.type.changed = false;
+		if (this.changed || refusing != this.refusing || !accepted.equals(this.accepted)) {
+			this.changed = false;
 			this.refusing = refusing;
 			this.accepted = accepted;
 			announce(accepted, refusing);
@@ -298,7 +302,7 @@ public final class Placement {
 		if (this.cron != null) {
 			this.cron.review(now);
 		}
-		this.type.changed = true;
+		this.changed = true;
 	}
 
 	private void announce(BitSet accepted, boolean refusing) {
@@ -370,7 +374,7 @@ public final class Placement {
 		}
 		shard.state = next;
 		boolean begins = !next.continues(former);
-		this.type.changed |= begins || !Objects.equals(next.successor(), former.successor());
+		this.changed |= begins || !Objects.equals(next.successor(), former.successor());
 		// only the details of a move decide which calls the shard admits
 		if (begins || next instanceof Moving) {
 			this.mailboxes.onShardChanged(shard, now);
@@ -460,7 +464,7 @@ public final class Placement {
 	private void saveInPlace(Shard shard, Serving serving, long now) {
 		if (shard.duty == Shard.Duty.ALL) {
 			shard.duty = Shard.Duty.SAVING;
-			this.type.changed = true;
+			this.changed = true;
 			change(shard, serving.with(null), now);
 			this.mailboxes.save(shard, now);
 		}
@@ -482,7 +486,7 @@ public final class Placement {
 
 	private void stepHandingOver(Shard shard, HandingOver handing, long now) {
 		// the recipients of the times follow the announcements of other hosts
-		this.type.changed = true;
+		this.changed = true;
 		if (this.cron != null && !this.handOver.isAccepted(shard)) {
 			change(shard, this.handOver.offerLate(shard, handing, now), now);
 			if (shard.successor() != null) {

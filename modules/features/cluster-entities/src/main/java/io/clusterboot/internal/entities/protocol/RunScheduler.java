@@ -52,6 +52,9 @@ public final class RunScheduler {
 	/** False while no other host needs to know of a run. */
 	private boolean awaitsConfirmations;
 
+	/** See {@link #takeNews}. */
+	private boolean hasNews;
+
 	private long failed;
 
 	private EntityStatistics.@Nullable FailedRun lastFailure;
@@ -131,6 +134,12 @@ public final class RunScheduler {
 				run.state = State.UNPLANNED;
 			}
 		}
+	}
+
+	/** Sets the times from which the ids of a shard continue under a new lock. */
+	void onGranted(Shard shard, CronTimes times) {
+		shard.times = times;
+		shard.progress = null;
 	}
 
 	/**
@@ -319,9 +328,18 @@ public final class RunScheduler {
 		run.state = State.UNCONFIRMED;
 		run.schedule.unconfirmed().add(run);
 		resume(run.listed);
-		shard.type.changed = true;
+		this.hasNews = true;
 		this.mailboxes.onPlacementDue();
 		return false;
+	}
+
+	/**
+	 * Returns whether a run has begun to wait for the other hosts since the last call.
+	 */
+	boolean takeNews() {
+		boolean news = this.hasNews;
+		this.hasNews = false;
+		return news;
 	}
 
 	long lastAnnounced() {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One shard at this host. Only {@link Placement} changes its {@link #state}, its
  * {@link #duty} and its {@link #redirect}. {@link Mailboxes} count what it contains, ask
- * whether it {@link #admits} a call, and report when it {@link #hasDrained}.
+ * whether it {@link #admits} a call, and report when it {@link #hasDrained}. The
+ * {@link RunScheduler} keeps its {@link #times} and its {@link #progress}.
  */
 final class Shard {
 
