@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -29,12 +30,15 @@ import jakarta.annotation.PreDestroy;
 import jakarta.validation.ValidationException;
 import jakarta.validation.constraints.Positive;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -79,6 +83,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Named.named;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 import static org.springframework.transaction.support.TransactionSynchronizationManager.registerSynchronization;
 
 /** Each instance starts with one item, so none are left after it is discarded. */
@@ -88,6 +94,18 @@ import static org.springframework.transaction.support.TransactionSynchronization
 class EntityRollbackContractTests {
 
 	private static final String JDBC = "transactionManager";
+
+	/** The activation of this basket rolls back to a savepoint. */
+	private static final String CATCHING_ID = "exists";
+
+	/** The activation of this basket rolls back. */
+	private static final String UNDONE_ID = "undone";
+
+	/** The activation of this tally sets a timer. */
+	private static final String TIMED_ID = "timed";
+
+	/** The journal shows the destruction of this tally. */
+	private static final String RETRIED_ID = "retried";
 
 	@Autowired
 	private ClusterEntities entities;
@@ -104,44 +122,61 @@ class EntityRollbackContractTests {
 		this.basket.add(1);
 	}
 
+	static Stream<Way> rollbackInsideAMethodDiscardsQuietly() {
+		return Stream.of(Way.TEMPLATE, Way.MANAGER, Way.SAVEPOINT, Way.COMMIT, Way.OPERATOR, Way.CALLBACK, Way.THREAD,
+				Way.NAMED_TEMPLATE, Way.SAVEPOINT_IN_A_CALLBACK, Way.NAMED_OPERATOR, Way.OBJECT_FOR_A_TEMPLATE);
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "template", "manager", "savepoint", "commit", "operator", "callback", "thread",
-			"named template", "savepoint in a callback", "named operator", "object for a template" })
+	@MethodSource
 	@Tag("slow")
 	@Tag("patient")
-	void rollbackInsideAMethodDiscardsQuietly(String way, CapturedOutput output) {
+	void rollbackInsideAMethodDiscardsQuietly(Way way, CapturedOutput output) {
 		assertThat(this.basket.addAndRollBack(way)).isEqualTo(2);
 		assertThat(this.basket.size()).isZero();
 		assertThat(this.journal.lines).doesNotContain("passivate");
 		assertThat(output).doesNotContain("Entity discarded");
 	}
 
+	static Stream<Way> rollbackOfAnotherBeanDiscardsTheInstance() {
+		return Stream.of(Way.PROXY_OF_A_BEAN, Way.TEMPLATE_OF_A_BEAN, Way.INTERFACE_OF_A_BEAN, Way.EVENT_FOR_A_BEAN,
+				Way.BEAN_ON_A_THREAD, Way.REACTIVE_BEAN);
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "proxy of a bean", "template of a bean", "interface of a bean", "event for a bean",
-			"bean on a thread", "reactive bean" })
+	@MethodSource
 	@Tag("slow")
 	@Tag("patient")
-	void rollbackOfAnotherBeanDiscardsTheInstance(String way) {
+	void rollbackOfAnotherBeanDiscardsTheInstance(Way way) {
 		this.basket.addAndRollBack(way);
 		assertThat(this.basket.size()).isZero();
 	}
 
+	static Stream<Way> rollbackBeforeAnyChangeDiscardsTheInstance() {
+		return Stream.of(Way.CALLBACK, Way.THREAD, Way.NAMED_TEMPLATE, Way.NAMED_OPERATOR, Way.OBJECT_FOR_A_TEMPLATE);
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "callback", "thread", "named template", "named operator", "object for a template" })
+	@MethodSource
 	@Tag("slow")
 	@Tag("patient")
-	void rollbackBeforeAnyChangeDiscardsTheInstance(String way) {
+	void rollbackBeforeAnyChangeDiscardsTheInstance(Way way) {
 		this.basket.rollBackAndAdd(way);
 		assertThat(this.basket.size()).isZero();
 	}
 
+	static Stream<Way> fieldsThatMirrorNoDatabaseSurviveEachRollback() {
+		return Stream.of(Way.TEMPLATE, Way.SAVEPOINT, Way.OPERATOR, Way.CALLBACK, Way.THREAD, Way.PROXY_OF_A_BEAN,
+				Way.TEMPLATE_OF_A_BEAN, Way.INTERFACE_OF_A_BEAN, Way.EVENT_FOR_A_BEAN, Way.BEAN_ON_A_THREAD,
+				Way.REACTIVE_BEAN);
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "template", "savepoint", "operator", "callback", "thread", "proxy of a bean",
-			"template of a bean", "interface of a bean", "event for a bean", "bean on a thread", "reactive bean" })
+	@MethodSource
 	@Tag("slow")
 	@Tag("patient")
-	void fieldsThatMirrorNoDatabaseSurviveEachRollback(String way) {
-		Basket wishes = this.entities.get(WishList.class, way);
+	void fieldsThatMirrorNoDatabaseSurviveEachRollback(Way way) {
+		Basket wishes = this.entities.get(WishList.class, way.name());
 		wishes.addAndRollBack(way);
 		assertThatIOException().isThrownBy(wishes::addAndThrow);
 		assertThat(wishes.size()).isEqualTo(2);
@@ -157,10 +192,10 @@ class EntityRollbackContractTests {
 			.run((context) -> {
 				ClusterEntities own = context.getBean(ClusterEntities.class);
 				assertThatIOException().isThrownBy(own.get(Basket.class, "own")::addAndThrow);
-				own.get(WishList.class, "declared").addAndRollBack("proxy of a bean");
+				own.get(WishList.class, "declared").addAndRollBack(Way.PROXY_OF_A_BEAN);
 				assertThat(output).doesNotContain("[entities.rollback]");
-				own.get(Basket.class, "first").addAndRollBack("proxy of a bean");
-				own.get(Basket.class, "second").addAndRollBack("proxy of a bean");
+				own.get(Basket.class, "first").addAndRollBack(Way.PROXY_OF_A_BEAN);
+				own.get(Basket.class, "second").addAndRollBack(Way.PROXY_OF_A_BEAN);
 				assertThat(output).containsOnlyOnce("[entities.rollback]")
 					.contains("OpenBasket was running", "Stock.reserve", "mirrorsDatabase = false");
 				own.get(Tally.class, "third").addAndNest(false);
@@ -179,14 +214,18 @@ class EntityRollbackContractTests {
 		assertThat(ledger.total()).isZero();
 	}
 
+	static Stream<Named<Consumer<Ledger>>> aChangeDuringTheTransactionOfABeanIsDiscarded() {
+		return Stream.of(named("steps", Ledger::failInSteps), named("state", Ledger::failWithState));
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "steps", "state" })
+	@MethodSource
 	@Tag("slow")
 	@Tag("patient")
-	void aChangeDuringTheTransactionOfABeanIsDiscarded(String way) {
-		Ledger ledger = this.entities.get(Ledger.class, way);
+	void aChangeDuringTheTransactionOfABeanIsDiscarded(Consumer<Ledger> change, TestInfo test) {
+		Ledger ledger = this.entities.get(Ledger.class, test.getDisplayName());
 		ledger.open(1);
-		ledger.failIn(way);
+		change.accept(ledger);
 		assertThat(ledger.total()).isZero();
 	}
 
@@ -225,30 +264,40 @@ class EntityRollbackContractTests {
 		assertThat(this.journal.lines).doesNotContain("query");
 	}
 
+	static Stream<Arguments> rollbackOnAnotherThreadCountsIfTheCallMayHaveCausedIt() {
+		return Stream.of(arguments(Elsewhere.EARLIER, false, 1), arguments(Elsewhere.READ_ONLY, false, 1),
+				arguments(Elsewhere.OTHER_ENTITY, false, 1), arguments(Elsewhere.OTHER_ENTITY, true, 1),
+				arguments(Elsewhere.DECLARED_ENTITY, false, 1), arguments(Elsewhere.REQUEST, false, 1),
+				arguments(Elsewhere.REQUEST, true, 0), arguments(Elsewhere.THREAD, false, 0),
+				arguments(Elsewhere.THREAD, true, 0));
+	}
+
 	@ParameterizedTest
-	@CsvSource({ "earlier, false, 1", "read-only, false, 1", "other entity, false, 1", "other entity, true, 1",
-			"declared entity, false, 1", "request, false, 1", "request, true, 0", "thread, false, 0",
-			"thread, true, 0" })
+	@MethodSource
 	@Tag("slow")
 	@Tag("patient")
-	void rollbackOnAnotherThreadCountsIfTheCallMayHaveCausedIt(String way, boolean asynchronous, int guests,
+	void rollbackOnAnotherThreadCountsIfTheCallMayHaveCausedIt(Elsewhere where, boolean asynchronous, int guests,
 			@Autowired Door door, @Autowired Stock stock, @Autowired PlatformTransactionManager transactionManager) {
-		Lobby lobby = this.entities.get(Lobby.class, way + asynchronous);
-		TransactionStatus earlier = way.equals("earlier") ? transactionManager.getTransaction(null) : null;
-		CompletableFuture<Void> call = asynchronous ? lobby.enterLater() : CompletableFuture.runAsync(lobby::enter);
-		await().atMost(Patience.LIMIT).until(() -> !door.waiting.isEmpty());
-		switch (way) {
-			case "earlier" -> transactionManager.rollback(earlier);
-			case "read-only" -> assertThatThrownBy(stock::find).hasMessage("unknown");
-			case "other entity" -> this.basket.addAndRollBack("proxy of a bean");
-			case "declared entity" -> this.entities.get(WishList.class, way).addAndRollBack("proxy of a bean");
-			case "request" -> {
+		Lobby lobby = this.entities.get(Lobby.class, where.name() + asynchronous);
+		Runnable rollBack = switch (where) {
+			case EARLIER -> {
+				TransactionStatus earlier = transactionManager.getTransaction(null);
+				yield () -> transactionManager.rollback(earlier);
+			}
+			case READ_ONLY -> () -> assertThatThrownBy(stock::find).hasMessage("unknown");
+			case OTHER_ENTITY -> () -> this.basket.addAndRollBack(Way.PROXY_OF_A_BEAN);
+			case DECLARED_ENTITY ->
+				() -> this.entities.get(WishList.class, where.name()).addAndRollBack(Way.PROXY_OF_A_BEAN);
+			case REQUEST -> () -> {
 				RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
 				stock.tryOut();
 				RequestContextHolder.resetRequestAttributes();
-			}
-			default -> stock.tryOut();
-		}
+			};
+			case THREAD -> stock::tryOut;
+		};
+		CompletableFuture<Void> call = asynchronous ? lobby.enterLater() : CompletableFuture.runAsync(lobby::enter);
+		await().atMost(Patience.LIMIT).until(() -> !door.waiting.isEmpty());
+		rollBack.run();
 		door.waiting.remove().complete(null);
 		call.join();
 		assertThat(lobby.guests()).isEqualTo(guests);
@@ -258,7 +307,7 @@ class EntityRollbackContractTests {
 	@Tag("slow")
 	@Tag("patient")
 	void rollbackThatFollowsTheResultKeepsTheInstance() {
-		this.basket.addAndRollBack("after a task");
+		this.basket.addAndRollBack(Way.AFTER_A_TASK);
 		await().atMost(Patience.LIMIT).until(() -> this.journal.lines.contains("rolled back"));
 		assertThat(this.basket.size()).isEqualTo(3);
 	}
@@ -308,7 +357,7 @@ class EntityRollbackContractTests {
 	@Tag("slow")
 	@Tag("patient")
 	void timersOfADiscardedInstanceAreSetAgainWithoutAFurtherCall(CapturedOutput output) {
-		assertThatIOException().isThrownBy(this.entities.get(Tally.class, "timed")::refuse);
+		assertThatIOException().isThrownBy(this.entities.get(Tally.class, TIMED_ID)::refuse);
 		await().atMost(Patience.LIMIT).until(() -> this.journal.lines.contains("due"));
 		assertThat(this.journal.lines).containsExactly("activate", "refused", "activate", "due");
 		assertThat(output).doesNotContain("Timers dropped");
@@ -337,7 +386,7 @@ class EntityRollbackContractTests {
 	@Tag("slow")
 	@Tag("patient")
 	void annotatedRetryRunsWithNewlyLoadedFields(CapturedOutput output) {
-		Tally tally = this.entities.get(Tally.class, "retried");
+		Tally tally = this.entities.get(Tally.class, RETRIED_ID);
 		assertThat(tally.addAtSecondAttempt(5)).isEqualTo(5);
 		assertThat(tally.addAtSecondAttempt(1)).isOne();
 		assertThat(this.journal.lines).containsExactly("activate", "attempt", "activate", "attempt", "destroy",
@@ -359,7 +408,7 @@ class EntityRollbackContractTests {
 	@Tag("slow")
 	@Tag("patient")
 	void furtherTransactionAfterACaughtRollbackRunsWithAWarning(CapturedOutput output) {
-		this.basket.addAndRollBack("compensation");
+		this.basket.addAndRollBack(Way.COMPENSATION);
 		assertThat(this.journal.lines).contains("noted");
 		assertThat(output).contains("An entity writes after its own rollback");
 		assertThat(this.basket.size()).isZero();
@@ -369,7 +418,7 @@ class EntityRollbackContractTests {
 	@Tag("slow")
 	@Tag("patient")
 	void activationMayCatchItsOwnRollback() {
-		Basket existing = this.entities.get(Basket.class, "exists");
+		Basket existing = this.entities.get(Basket.class, CATCHING_ID);
 		existing.add(2);
 		assertThat(existing.size()).isEqualTo(2);
 	}
@@ -378,14 +427,14 @@ class EntityRollbackContractTests {
 	@Tag("slow")
 	@Tag("patient")
 	void rollbackFailsAnActivation() {
-		assertThatThrownBy(this.entities.get(Basket.class, "undone")::size).hasMessageContaining("has rolled back");
+		assertThatThrownBy(this.entities.get(Basket.class, UNDONE_ID)::size).hasMessageContaining("has rolled back");
 	}
 
 	@Test
 	@Tag("slow")
 	@Tag("patient")
 	void timerRunsInTheTransactionOfRunTimer() {
-		this.basket.addAndRollBack("timer");
+		this.basket.addAndRollBack(Way.TIMER);
 		await().until(() -> this.journal.lines.contains("marked"));
 		assertThat(this.basket.size()).isZero();
 	}
@@ -412,9 +461,9 @@ class EntityRollbackContractTests {
 
 		void add(@Positive int items) throws ValidationException;
 
-		int addAndRollBack(String way);
+		int addAndRollBack(Way way);
 
-		void rollBackAndAdd(String way);
+		void rollBackAndAdd(Way way);
 
 		void addAndThrow() throws IOException;
 
@@ -461,10 +510,10 @@ class EntityRollbackContractTests {
 		@Transactional(JDBC)
 		public void activate(EntityContext context) {
 			this.context = context;
-			if (context.id().equals("exists")) {
+			if (context.id().equals(CATCHING_ID)) {
 				this.template.executeWithoutResult((status) -> status.rollbackToSavepoint(status.createSavepoint()));
 			}
-			if (context.id().equals("undone")) {
+			if (context.id().equals(UNDONE_ID)) {
 				mark();
 			}
 		}
@@ -487,64 +536,16 @@ class EntityRollbackContractTests {
 		}
 
 		@Override
-		public int addAndRollBack(String way) {
+		public int addAndRollBack(Way way) {
 			this.size++;
-			rollBackBy(way);
+			way.rollBack.accept(this);
 			return this.size;
 		}
 
 		@Override
-		public void rollBackAndAdd(String way) {
-			rollBackBy(way);
+		public void rollBackAndAdd(Way way) {
+			way.rollBack.accept(this);
 			this.size++;
-		}
-
-		private void rollBackBy(String way) {
-			PlatformTransactionManager manager = this.template.getTransactionManager();
-			switch (way) {
-				case "template" -> rollBack();
-				case "manager" -> manager.rollback(manager.getTransaction(null));
-				case "savepoint" -> this.template
-					.executeWithoutResult((status) -> status.rollbackToSavepoint(status.createSavepoint()));
-				case "commit" -> assertThat(catchThrowable(() -> this.template
-					.executeWithoutResult((status) -> registerSynchronization(new FailingFlush()))))
-					.hasMessage("stale");
-				case "callback" -> this.stock.inTransaction(this::mark);
-				case "thread" -> CompletableFuture.runAsync(this::rollBack).join();
-				case "operator" ->
-					this.operator.execute((status) -> Mono.fromRunnable(status::setRollbackOnly)).blockLast();
-				case "named operator" ->
-					this.namedOperator.execute((status) -> Mono.fromRunnable(status::setRollbackOnly)).blockLast();
-				case "object for a template" -> this.stock.tryToSave(List.of(this.size));
-				case "event for a bean" ->
-					assertThatThrownBy(() -> this.stock.append(new Added("tea"))).hasMessage("tea");
-				case "compensation" -> {
-					rollBack();
-					this.template.executeWithoutResult((status) -> this.journal.lines.add("noted"));
-				}
-
-				case "after a task" -> {
-					CompletableFuture<Void> unused = this.context.submit(() -> this.size++)
-						.thenRun(this.stock::tryOut)
-						.thenRun(() -> this.journal.lines.add("rolled back"));
-				}
-				case "timer" -> this.context.schedule(Duration.ZERO, this::mark);
-				case "proxy of a bean" -> assertThatThrownBy(() -> this.stock.reserve("tea")).hasMessage("tea");
-				case "template of a bean" -> this.stock.tryOut();
-				case "interface of a bean" -> assertThatThrownBy(() -> this.names.save("tea")).hasMessage("duplicate");
-				case "bean on a thread" -> CompletableFuture.runAsync(this.stock::tryOut).join();
-				case "reactive bean" -> this.stock.reserveLater().onErrorComplete().block();
-				case "named template" -> {
-					TransactionTemplate named = new TransactionTemplate(manager);
-					named.setName("add");
-					named.executeWithoutResult(TransactionStatus::setRollbackOnly);
-				}
-				case "savepoint in a callback" -> this.stock.inTransaction(() -> {
-					TransactionStatus status = TransactionAspectSupport.currentTransactionStatus();
-					status.rollbackToSavepoint(status.createSavepoint());
-				});
-				default -> throw new IllegalArgumentException(way);
-			}
 		}
 
 		private void rollBack() {
@@ -581,6 +582,80 @@ class EntityRollbackContractTests {
 
 	}
 
+	/** How a method of a basket causes a rollback. */
+	enum Way {
+
+		TEMPLATE(OpenBasket::rollBack),
+
+		MANAGER((basket) -> {
+			PlatformTransactionManager manager = basket.template.getTransactionManager();
+			manager.rollback(manager.getTransaction(null));
+		}),
+
+		SAVEPOINT((basket) -> basket.template
+			.executeWithoutResult((status) -> status.rollbackToSavepoint(status.createSavepoint()))),
+
+		COMMIT((basket) -> assertThat(catchThrowable(
+				() -> basket.template.executeWithoutResult((status) -> registerSynchronization(new FailingFlush()))))
+			.hasMessage("stale")),
+
+		CALLBACK((basket) -> basket.stock.inTransaction(basket::mark)),
+
+		THREAD((basket) -> CompletableFuture.runAsync(basket::rollBack).join()),
+
+		OPERATOR((basket) -> basket.operator.execute((status) -> Mono.fromRunnable(status::setRollbackOnly))
+			.blockLast()),
+
+		NAMED_OPERATOR((basket) -> basket.namedOperator.execute((status) -> Mono.fromRunnable(status::setRollbackOnly))
+			.blockLast()),
+
+		OBJECT_FOR_A_TEMPLATE((basket) -> basket.stock.tryToSave(List.of(basket.size))),
+
+		EVENT_FOR_A_BEAN((basket) -> assertThatThrownBy(() -> basket.stock.append(new Added("tea"))).hasMessage("tea")),
+
+		COMPENSATION((basket) -> {
+			basket.rollBack();
+			basket.template.executeWithoutResult((status) -> basket.journal.lines.add("noted"));
+		}),
+
+		AFTER_A_TASK((basket) -> {
+			CompletableFuture<Void> unused = basket.context.submit(() -> basket.size++)
+				.thenRun(basket.stock::tryOut)
+				.thenRun(() -> basket.journal.lines.add("rolled back"));
+		}),
+
+		TIMER((basket) -> basket.context.schedule(Duration.ZERO, basket::mark)),
+
+		PROXY_OF_A_BEAN((basket) -> assertThatThrownBy(() -> basket.stock.reserve("tea")).hasMessage("tea")),
+
+		TEMPLATE_OF_A_BEAN((basket) -> basket.stock.tryOut()),
+
+		INTERFACE_OF_A_BEAN((basket) -> assertThatThrownBy(() -> basket.names.save("tea")).hasMessage("duplicate")),
+
+		BEAN_ON_A_THREAD((basket) -> CompletableFuture.runAsync(basket.stock::tryOut).join()),
+
+		REACTIVE_BEAN((basket) -> basket.stock.reserveLater().onErrorComplete().block()),
+
+		NAMED_TEMPLATE((basket) -> {
+			TransactionTemplate named = new TransactionTemplate(basket.template.getTransactionManager());
+			named.setName("add");
+			named.executeWithoutResult(TransactionStatus::setRollbackOnly);
+		}),
+
+		SAVEPOINT_IN_A_CALLBACK((basket) -> basket.stock.inTransaction(() -> {
+			TransactionStatus status = TransactionAspectSupport.currentTransactionStatus();
+			status.rollbackToSavepoint(status.createSavepoint());
+		}));
+
+		@SuppressWarnings("ImmutableEnumChecker") // no lambda captures anything
+		private final Consumer<OpenBasket> rollBack;
+
+		Way(Consumer<OpenBasket> rollBack) {
+			this.rollBack = rollBack;
+		}
+
+	}
+
 	interface WishList extends Basket {
 
 	}
@@ -591,6 +666,13 @@ class EntityRollbackContractTests {
 		OpenWishList(DataSource database, Reactive reactive, Stock stock, Journal journal) {
 			super(database, reactive, stock, journal);
 		}
+
+	}
+
+	/** Where a transaction rolls back while a call of a lobby waits. */
+	enum Elsewhere {
+
+		EARLIER, READ_ONLY, OTHER_ENTITY, DECLARED_ENTITY, REQUEST, THREAD
 
 	}
 
@@ -689,7 +771,7 @@ class EntityRollbackContractTests {
 		public void activate(EntityContext context) {
 			this.id = context.id();
 			this.journal.lines.add("activate");
-			if (this.id.equals("timed")) {
+			if (this.id.equals(TIMED_ID)) {
 				boolean again = this.journal.lines.contains("refused");
 				context.schedule(again ? Duration.ZERO : Duration.ofHours(1), () -> this.journal.lines.add("due"));
 			}
@@ -721,7 +803,7 @@ class EntityRollbackContractTests {
 
 		@PreDestroy
 		void destroy() {
-			if (this.id.equals("retried")) {
+			if (this.id.equals(RETRIED_ID)) {
 				this.journal.lines.add("destroy");
 			}
 		}
@@ -771,7 +853,9 @@ class EntityRollbackContractTests {
 
 		void bookAndFail(int amount, boolean annotated);
 
-		void failIn(String way);
+		void failInSteps();
+
+		void failWithState();
 
 		int total();
 
@@ -820,13 +904,13 @@ class EntityRollbackContractTests {
 		}
 
 		@Override
-		public void failIn(String way) {
-			if (way.equals("steps")) {
-				this.stock.runAndRollBack(() -> this.marks[this.marks.length - 1]++);
-			}
-			else {
-				this.stock.raiseAndRollBack(this.rows.get(0));
-			}
+		public void failInSteps() {
+			this.stock.runAndRollBack(() -> this.marks[this.marks.length - 1]++);
+		}
+
+		@Override
+		public void failWithState() {
+			this.stock.raiseAndRollBack(this.rows.get(0));
 		}
 
 		@Override
