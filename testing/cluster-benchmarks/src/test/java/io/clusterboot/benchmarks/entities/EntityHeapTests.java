@@ -27,6 +27,14 @@ class EntityHeapTests {
 	/** These entities claim the shards, and create the threads and buffers of a pair. */
 	private static final int WARMUP_ENTITIES = 10_000;
 
+	private static final int FLOOD_CALLS = 50_000;
+
+	/**
+	 * An unanswered call takes about 3 KiB, and a caller has up to 10,000. This is twice
+	 * their size, and less than half of that of the whole flood.
+	 */
+	private static final long FLOOD_KIB = 60_000;
+
 	@Test
 	void idleEntityCostsUpTo500BytesBeyondItsBean() throws InterruptedException {
 		try (Pair pair = new Pair()) {
@@ -48,7 +56,10 @@ class EntityHeapTests {
 	@Test
 	void floodedEntityRejectsCalls() throws InterruptedException {
 		try (Pair pair = new Pair()) {
-			System.out.println("measured: " + flood(pair, 5000) + " KiB with a flooded entity");
+			Flood flood = flood(pair, FLOOD_CALLS / STEPS);
+			System.out.println("measured: " + flood.heap() + " KiB with a flooded entity");
+			assertThat(flood.rejected()).isPositive().isEqualTo(FLOOD_CALLS - flood.handled());
+			assertThat(flood.heap()).hasSize(STEPS).allSatisfy((used) -> assertThat(used).isLessThan(FLOOD_KIB));
 		}
 	}
 
@@ -83,7 +94,7 @@ class EntityHeapTests {
 	}
 
 	/** Calls one slow entity without waiting for answers. */
-	private static List<Long> flood(Pair pair, int step) throws InterruptedException {
+	private static Flood flood(Pair pair, int step) throws InterruptedException {
 		CountDownLatch open = new CountDownLatch(step * STEPS);
 		AtomicInteger rejected = new AtomicInteger();
 		AtomicReference<@Nullable Throwable> unexpected = new AtomicReference<>();
@@ -107,12 +118,15 @@ class EntityHeapTests {
 		open.await();
 		int handled = count(pair) - first - 1;
 		assertThat(unexpected.get()).isNull();
-		assertThat(rejected.get()).isPositive().isEqualTo(step * STEPS - handled);
-		return heap;
+		return new Flood(handled, rejected.get(), heap);
 	}
 
 	private static int count(Pair pair) {
 		return Payload.count(pair.call(Payload.id(0), Payload.of(0, 0)).toCompletableFuture().join());
+	}
+
+	/** What has become of the calls of a flood, and the heap in KiB after each step. */
+	private record Flood(int handled, int rejected, List<Long> heap) {
 	}
 
 }
