@@ -242,6 +242,21 @@ class ClusterLocksTests {
 	}
 
 	@Test
+	void noAcquisitionOfAThreadThatHasEndedIsHeldAfterOneIsClosed() throws Exception {
+		ClusterLocks locks = this.nodes.start().locks();
+		FutureTask<List<ClusterLock>> twice = new FutureTask<>(
+				() -> List.of(locks.acquire("invoice", Patience.LIMIT), locks.acquire("invoice", Patience.LIMIT)));
+		Thread thread = new Thread(twice);
+		thread.start();
+		thread.join();
+		twice.get().get(1).close();
+		try (ClusterLock next = locks.acquire("invoice", Patience.LIMIT)) {
+			assertThat(next.isHeld()).isTrue();
+			assertThat(twice.get().get(0).isHeld()).isFalse();
+		}
+	}
+
+	@Test
 	void anyThreadFreesTheLockOfAThreadThatIsAboutToEnd() throws Exception {
 		ClusterNode node = this.nodes.start();
 		FutureTask<ClusterLock> acquired = new FutureTask<>(() -> node.locks().acquire("invoice", Patience.LIMIT));

@@ -306,7 +306,7 @@ public final class LockClaim implements ClaimListener {
 	/** Returns whether this process certainly holds the lock at this moment. */
 	public boolean isHeld() {
 		hold().onChecked();
-		boolean held = this.runtime.isValid() && !mustEnd();
+		boolean held = this.runtime.isValid() && !mustEnd() && !this.released;
 		this.denied = !held;
 		reportDoubt();
 		return held;
