@@ -50,16 +50,10 @@ final class Shortage {
 	private final AtomicReference<@Nullable Failure> last = new AtomicReference<>();
 
 	/** Whether any member has had the role of the routees. */
-	private volatile boolean roleSeen;
+	private final AtomicReference<Presence> role = new AtomicReference<>(Presence.AWAITED);
 
 	/** Whether any of these has had the handler. */
-	private volatile boolean handlerSeen;
-
-	/** Whether a message has timed out before any member had the role. */
-	private volatile boolean roleMissed;
-
-	/** Whether a message has timed out before any member had the handler. */
-	private volatile boolean handlerMissed;
+	private final AtomicReference<Presence> handler = new AtomicReference<>(Presence.AWAITED);
 
 	Shortage(Cluster cluster, NodeServices node, RouterSettings settings, RouterEnvironment environment,
 			Supplier<Routees> routees) {
@@ -75,16 +69,16 @@ final class Shortage {
 	void onRoutees(ClusterState state, Routees present) {
 		if (this.settings.role() == null
 				|| state.members().stream().anyMatch((member) -> Routees.hasRole(member, this.settings))) {
-			this.roleSeen = true;
+			this.role.set(Presence.SEEN);
 		}
 		if (present.supply().handler().containsValue(Offered.YES)) {
-			this.handlerSeen = true;
+			this.handler.set(Presence.SEEN);
 		}
 	}
 
 	/** Whether this node is in a cluster in which no member has had the role. */
 	private boolean isRoleUnknown() {
-		return !this.roleSeen && !this.cluster.state().members().isEmpty();
+		return this.role.get() != Presence.SEEN && !this.cluster.state().members().isEmpty();
 	}
 
 	/** Whether there is a routee, so that messages wait only for its list. */
@@ -93,21 +87,21 @@ final class Shortage {
 	}
 
 	private boolean isHandlerUnknown() {
-		return this.routees.get().isLacking() && !this.handlerSeen;
+		return this.routees.get().isLacking() && this.handler.get() != Presence.SEEN;
 	}
 
 	/** Whether the role or the handler is probably misspelt, so that no message waits. */
 	boolean isLasting() {
-		return (this.roleMissed && isRoleUnknown()) || (this.handlerMissed && isHandlerUnknown());
+		return (this.role.get() == Presence.MISSED && isRoleUnknown())
+				|| (this.handler.get() == Presence.MISSED && isHandlerUnknown());
 	}
 
 	/** A message has waited for a routee without effect. */
 	void onTimeout(Duration waited) {
 		if (isHandlerUnknown() && waited.compareTo(this.settings.awaitMembers()) >= 0) {
-			this.handlerMissed = true;
+			this.handler.compareAndSet(Presence.AWAITED, Presence.MISSED);
 		}
-		if (!this.roleMissed && isRoleUnknown()) {
-			this.roleMissed = true;
+		if (isRoleUnknown() && this.role.compareAndSet(Presence.AWAITED, Presence.MISSED)) {
 			Loggers.MESSAGING.warn(
 					"No member has had the role '{}' of router '{}'. It may be misspelt. "
 							+ "Messages to it fail at once until there is such a member. "
@@ -235,6 +229,22 @@ final class Shortage {
 			this.node.problems().remove(this.source);
 		}
 		return List.of();
+	}
+
+	/**
+	 * What the router knows of its role or its handler. It only advances, in this order.
+	 */
+	private enum Presence {
+
+		/** No member has had it yet, so messages wait for one. */
+		AWAITED,
+
+		/** A message has timed out before any member had it, so it may be misspelt. */
+		MISSED,
+
+		/** A member has had it, so a shortage may pass. */
+		SEEN
+
 	}
 
 	private record Failure(String text, long at) {
