@@ -160,8 +160,7 @@ final class ServerCheck {
 	 * pauses that double.
 	 */
 	private Optional<Map<String, String>> ask(Session session, String query) throws SQLException {
-		long guesses = this.guesses.get();
-		if (Long.bitCount(guesses) > 1 && guesses % MAX_WRITES_PER_QUERY != 0) {
+		if (!isQueryDue(this.guesses.get())) {
 			return Optional.empty();
 		}
 		try {
@@ -178,6 +177,15 @@ final class ServerCheck {
 			Loggers.MEMBERSHIP.debug("The witness relies on the version that its database announces", ex);
 			return Optional.empty();
 		}
+	}
+
+	/**
+	 * An exponential backoff that counts writes: the query is due after 0, 1, 2, 4, 8 and
+	 * so on guesses, and at least once in {@value #MAX_WRITES_PER_QUERY}.
+	 */
+	private static boolean isQueryDue(long guesses) {
+		boolean powerOfTwo = Long.bitCount(guesses) == 1;
+		return powerOfTwo || guesses % MAX_WRITES_PER_QUERY == 0;
 	}
 
 	private record Answer(String announced, ServerKind kind) {
