@@ -7,6 +7,10 @@ import org.springframework.cache.Cache;
 
 /**
  * A {@link CacheView} as a subclass of the provider's cache, so that a cast still works.
+ * <p>
+ * Each subclass repeats the methods that call its view. Default methods here would not
+ * run, because those of the provider's class take precedence. A generated subclass would
+ * add reflection to each lookup, and a native image cannot create one.
  */
 interface ProviderView extends Cache {
 
