@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
-import io.clusterboot.internal.ownership.LockClaim;
+import io.clusterboot.internal.ownership.HeldLock;
 import io.clusterboot.internal.ownership.LockName;
 import io.clusterboot.standalone.ClusterNode;
 import io.clusterboot.testsupport.Patience;
@@ -166,7 +166,7 @@ class ClusterLocksTests {
 	void aMemberLeavesWithALockThatItKeepsAfterItsWork() throws Exception {
 		this.nodes.start();
 		ClusterNode second = this.nodes.start(Duration.ofMinutes(5));
-		LockClaim lock = ((DefaultClusterLocks) second.locks()).tryClaim(LockName.ofKey("invoice"), Patience.LIMIT,
+		HeldLock lock = ((DefaultClusterLocks) second.locks()).tryClaim(LockName.ofKey("invoice"), Patience.LIMIT,
 				Duration.ZERO);
 		assertThat(lock).isNotNull();
 		CompletableFuture<Void> left = CompletableFuture.runAsync(second::close);

@@ -7,7 +7,7 @@ import java.util.ConcurrentModificationException;
 import java.util.concurrent.FutureTask;
 
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
-import io.clusterboot.internal.ownership.LockClaim;
+import io.clusterboot.internal.ownership.HeldLock;
 import io.clusterboot.internal.ownership.LockName;
 import io.clusterboot.standalone.ClusterNode;
 import org.junit.jupiter.api.Tag;
@@ -29,10 +29,10 @@ class LockCommitTests {
 			ClusterNode holder = nodes.start();
 			DefaultClusterLocks locks = (DefaultClusterLocks) holder.locks();
 			// the loss interrupts the thread that acquires the lock
-			FutureTask<LockClaim> attempt = new FutureTask<>(
+			FutureTask<HeldLock> attempt = new FutureTask<>(
 					() -> locks.tryClaim(new LockName("a"), Duration.ofSeconds(30), Duration.ZERO));
 			new Thread(attempt).start();
-			LockClaim claim = attempt.get();
+			HeldLock claim = attempt.get();
 			claim.confirm();
 			holder.cluster().leave().get();
 			TestNodes.await("the lease is in doubt", () -> !claim.isHeld() && !claim.isLost());

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.ownership.LockOutcome.Refused;
 import io.clusterboot.ownership.AsyncClusterLock;
 import io.clusterboot.ownership.LockNotAcquiredException;
 import org.jspecify.annotations.Nullable;
@@ -56,10 +57,11 @@ final class AsyncLocks {
 	CompletableFuture<AsyncClusterLock> acquire(LockName name, Duration timeout) {
 		KeptLocks transaction = this.transactions.get();
 		Acquisition kept = (transaction != null) ? transaction.acquisition(name) : null;
-		if (kept != null && kept.claim.reopen()) {
-			kept.claim.onAcquired();
+		Use last = (kept != null) ? kept.use : null;
+		if (last != null && last.lock.reopen()) {
+			last.lock.onAcquired();
 			CompletableFuture<AsyncClusterLock> result = new CompletableFuture<>();
-			this.callbacks.execute(() -> kept.open(result, transaction));
+			this.callbacks.execute(() -> last.acquisition.open(last.lock, result, transaction));
 			return result;
 		}
 		try {
@@ -76,7 +78,7 @@ final class AsyncLocks {
 	 */
 	final class Acquisition {
 
-		private final LockClaim claim;
+		private final LockAttempt attempt;
 
 		/** The result, from the start until the end of the attempt. */
 		private final AtomicReference<@Nullable CompletableFuture<AsyncClusterLock>> pending = new AtomicReference<>();
@@ -88,17 +90,17 @@ final class AsyncLocks {
 
 		private Acquisition(LockName name, Duration timeout, @Nullable KeptLocks requestedIn) {
 			this.requestedIn = requestedIn;
-			this.claim = AsyncLocks.this.attempts.prepare(name, timeout, Duration.ZERO, null, this::onChange);
+			this.attempt = AsyncLocks.this.attempts.prepare(name, timeout, Duration.ZERO, null, this::onChange);
 		}
 
 		private CompletableFuture<AsyncClusterLock> start() {
 			CompletableFuture<AsyncClusterLock> result = new CompletableFuture<>();
-			this.claim.start();
+			this.attempt.start();
 			this.pending.set(result);
 			Future<?> unused = result.whenComplete((lock, failure) -> {
 				if (this.pending.compareAndSet(result, null)) {
 					// the caller has cancelled or completed the future
-					AsyncLocks.this.attempts.abandon(this.claim);
+					AsyncLocks.this.attempts.abandon(this.attempt);
 				}
 			});
 			onChange();
@@ -111,7 +113,7 @@ final class AsyncLocks {
 		private void onChange() {
 			CompletableFuture<AsyncClusterLock> result = this.pending.get();
 			if (result != null) {
-				long left = this.claim.nanosLeft();
+				long left = this.attempt.nanosLeft();
 				if (left > 0) {
 					checkAfter(left, result);
 				}
@@ -120,7 +122,7 @@ final class AsyncLocks {
 				}
 			}
 			Use use = this.use;
-			if (use != null && this.claim.mustEnd()) {
+			if (use != null && use.lock.mustEnd()) {
 				use.reportLoss();
 			}
 		}
@@ -131,20 +133,19 @@ final class AsyncLocks {
 		}
 
 		private void complete(CompletableFuture<AsyncClusterLock> result) {
-			LockRefusal refusal = AsyncLocks.this.attempts.end(this.claim);
-			if (refusal != null) {
-				result.completeExceptionally(
-						refusal.toException(this.claim.name(), this.claim.waitedNanos(), this.claim.detail()));
+			LockOutcome outcome = AsyncLocks.this.attempts.end(this.attempt);
+			if (outcome instanceof Refused refused) {
+				result.completeExceptionally(refused.toException());
 				return;
 			}
-			open(result, this.requestedIn);
+			open((HeldLock) outcome, result, this.requestedIn);
 		}
 
-		private void open(CompletableFuture<AsyncClusterLock> result, @Nullable KeptLocks transaction) {
+		private void open(HeldLock lock, CompletableFuture<AsyncClusterLock> result, @Nullable KeptLocks transaction) {
 			AsyncLocks.this.held.incrementAndGet();
-			Use use = new Use(this, transaction);
+			Use use = new Use(this, lock, transaction);
 			this.use = use;
-			if (this.claim.mustEnd()) {
+			if (lock.mustEnd()) {
 				use.reportLoss();
 			}
 			Handle handle = new Handle(use);
@@ -160,7 +161,7 @@ final class AsyncLocks {
 
 		private final Acquisition acquisition;
 
-		private final LockClaim claim;
+		private final HeldLock lock;
 
 		private final @Nullable KeptLocks requestedIn;
 
@@ -168,9 +169,9 @@ final class AsyncLocks {
 
 		private final AtomicBoolean closed = new AtomicBoolean();
 
-		private Use(Acquisition acquisition, @Nullable KeptLocks requestedIn) {
+		private Use(Acquisition acquisition, HeldLock lock, @Nullable KeptLocks requestedIn) {
 			this.acquisition = acquisition;
-			this.claim = acquisition.claim;
+			this.lock = lock;
 			this.requestedIn = requestedIn;
 		}
 
@@ -191,16 +192,16 @@ final class AsyncLocks {
 				return;
 			}
 			AtomicInteger held = AsyncLocks.this.held;
-			if (transaction == null || !transaction.keep(this.claim, held::decrementAndGet)) {
+			if (transaction == null || !transaction.keep(this.lock, held::decrementAndGet)) {
 				held.decrementAndGet();
 			}
 			if (transaction != null) {
-				transaction.remember(this.claim.name(), this.acquisition);
+				transaction.remember(this.lock.name(), this.acquisition);
 				// the longest time does not apply to the rest of a transaction
-				this.claim.onAcquired();
-				this.claim.hold().limit(Duration.ZERO, ChronoUnit.FOREVER.getDuration());
+				this.lock.onAcquired();
+				this.lock.hold().limit(Duration.ZERO, ChronoUnit.FOREVER.getDuration());
 			}
-			this.claim.close();
+			this.lock.close();
 		}
 
 		/**
@@ -209,7 +210,7 @@ final class AsyncLocks {
 		private void onUnreachable() {
 			if (!this.closed.get()) {
 				Loggers.OWNERSHIP.warn("Lock '{}' is released, because its handle was dropped without being closed. "
-						+ "Use ClusterLocks.withLock, which closes it in all cases", this.claim.name());
+						+ "Use ClusterLocks.withLock, which closes it in all cases", this.lock.name());
 				reportLoss();
 				close(null);
 			}
@@ -233,22 +234,22 @@ final class AsyncLocks {
 
 		@Override
 		public String name() {
-			return this.use.claim.name().text();
+			return this.use.lock.name().text();
 		}
 
 		@Override
 		public long token() {
-			return this.use.claim.token();
+			return this.use.lock.token();
 		}
 
 		@Override
 		public boolean isHeld() {
-			return !this.use.closed.get() && this.use.claim.isHeld();
+			return !this.use.closed.get() && this.use.lock.isHeld();
 		}
 
 		@Override
 		public void setMaxHoldTime(Duration time) {
-			this.use.claim.hold().limit(time, time);
+			this.use.lock.hold().limit(time, time);
 		}
 
 		@Override

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.ownership.LockOutcome.Refused;
 import io.clusterboot.ownership.AsyncClusterLock;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
@@ -39,11 +40,11 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	private final Map<Holder, Hold> holds = new ConcurrentHashMap<>();
 
 	/** The locks that transactions keep, which their threads can acquire again. */
-	private final Map<Holder, LockClaim> kept = new ConcurrentHashMap<>();
+	private final Map<Holder, HeldLock> kept = new ConcurrentHashMap<>();
 
 	private volatile Supplier<@Nullable KeptLocks> transactionLocks = () -> null;
 
-	private volatile Function<LockClaim, Runnable> onOpened = (claim) -> () -> {
+	private volatile Function<HeldLock, Runnable> onOpened = (lock) -> () -> {
 	};
 
 	private volatile long deadlockNanos;
@@ -88,7 +89,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	 * Sets what a thread calls when it has acquired a lock. It runs the result when it
 	 * closes the lock.
 	 */
-	public void onOpened(Function<LockClaim, Runnable> listener) {
+	public void onOpened(Function<HeldLock, Runnable> listener) {
 		this.onOpened = listener;
 	}
 
@@ -127,12 +128,11 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		if (again != null) {
 			return again;
 		}
-		LockClaim claim = await(name, timeout, Duration.ZERO);
-		LockRefusal refusal = this.attempts.end(claim);
-		if (refusal != null && !refusal.hasHolder()) {
-			throw refusal.toException(name, claim.waitedNanos(), claim.detail());
+		LockOutcome outcome = await(name, timeout, Duration.ZERO);
+		if (outcome instanceof Refused refused && !refused.reason().hasHolder()) {
+			throw refused.toException();
 		}
-		return (refusal == null) ? hold(claim) : null;
+		return (outcome instanceof HeldLock lock) ? hold(lock) : null;
 	}
 
 	@Override
@@ -156,12 +156,11 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		if (again != null) {
 			return again;
 		}
-		LockClaim claim = await(name, timeout, Duration.ZERO);
-		LockRefusal refusal = this.attempts.end(claim);
-		if (refusal != null) {
-			throw refusal.toException(name, claim.waitedNanos(), claim.detail());
+		LockOutcome outcome = await(name, timeout, Duration.ZERO);
+		if (outcome instanceof Refused refused) {
+			throw refused.toException();
 		}
-		return hold(claim);
+		return hold((HeldLock) outcome);
 	}
 
 	@Override
@@ -179,30 +178,29 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	 * @return the lock; null if it was not acquired
 	 * @throws InterruptedException if the thread was interrupted
 	 */
-	public @Nullable LockClaim tryClaim(LockName name, Duration timeout, Duration overdue) throws InterruptedException {
-		LockClaim again = reopen(name);
+	public @Nullable HeldLock tryClaim(LockName name, Duration timeout, Duration overdue) throws InterruptedException {
+		HeldLock again = reopen(name);
 		if (again != null) {
 			return again;
 		}
-		LockClaim claim = await(name, timeout, overdue);
-		return (this.attempts.end(claim) == null) ? claim : null;
+		return (await(name, timeout, overdue) instanceof HeldLock lock) ? lock : null;
 	}
 
-	private LockClaim await(LockName name, Duration timeout, Duration overdue) throws InterruptedException {
+	private LockOutcome await(LockName name, Duration timeout, Duration overdue) throws InterruptedException {
 		Thread thread = Thread.currentThread();
-		LockClaim claim = this.attempts.prepare(name, timeout, overdue, thread, () -> LockSupport.unpark(thread));
-		claim.start();
+		LockAttempt attempt = this.attempts.prepare(name, timeout, overdue, thread, () -> LockSupport.unpark(thread));
+		attempt.start();
 		boolean ended = false;
 		try {
-			claim.await(this::isInTransaction, this.deadlockNanos);
+			attempt.await(this::isInTransaction, this.deadlockNanos);
 			ended = true;
-			return claim;
 		}
 		finally {
 			if (!ended) {
-				this.attempts.abandon(claim);
+				this.attempts.abandon(attempt);
 			}
 		}
+		return this.attempts.end(attempt);
 	}
 
 	/** Returns a further handle if the current thread holds the lock. */
@@ -213,35 +211,35 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		Hold hold = this.holds.get(new Holder(name, Thread.currentThread()));
 		if (hold != null) {
 			SharedThreads.refuse(name);
-			if (!hold.claim.isLost()) {
+			if (!hold.lock.isLost()) {
 				hold.count++;
 				return new Handle(hold);
 			}
 			// after a short outage the leader still waits for this release
-			hold.claim.release();
+			hold.lock.release();
 		}
-		LockClaim claim = reopen(name);
-		return (claim != null) ? hold(claim) : null;
+		HeldLock lock = reopen(name);
+		return (lock != null) ? hold(lock) : null;
 	}
 
 	/** Returns the lock if a transaction keeps it for the current thread. */
-	private @Nullable LockClaim reopen(LockName name) {
-		LockClaim claim = this.kept.get(new Holder(name, Thread.currentThread()));
-		if (claim != null && claim.isLost()) {
-			claim.release();
+	private @Nullable HeldLock reopen(LockName name) {
+		HeldLock lock = this.kept.get(new Holder(name, Thread.currentThread()));
+		if (lock != null && lock.isLost()) {
+			lock.release();
 		}
-		return (claim != null && claim.reopen()) ? claim : null;
+		return (lock != null && lock.reopen()) ? lock : null;
 	}
 
 	/** Lets the current transaction, if any, keep a lock that is about to be closed. */
-	public void keepInTransaction(LockClaim claim) {
+	public void keepInTransaction(HeldLock lock) {
 		KeptLocks locks = this.transactionLocks.get();
-		if (locks == null || !claim.belongsToCurrentThread()) {
+		if (locks == null || !lock.belongsToCurrentThread()) {
 			return;
 		}
-		Holder holder = new Holder(claim.name(), Thread.currentThread());
-		if (locks.keep(claim, () -> this.kept.remove(holder, claim)) && !claim.isLost()) {
-			this.kept.put(holder, claim);
+		Holder holder = new Holder(lock.name(), Thread.currentThread());
+		if (locks.keep(lock, () -> this.kept.remove(holder, lock)) && !lock.isLost()) {
+			this.kept.put(holder, lock);
 		}
 	}
 
@@ -249,14 +247,14 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	public void renew(LockName name) {
 		Hold hold = this.holds.get(new Holder(name, Thread.currentThread()));
 		if (hold != null) {
-			hold.claim.hold().renew();
+			hold.lock.hold().renew();
 		}
 	}
 
-	private ClusterLock hold(LockClaim claim) {
-		claim.onAcquired();
-		Holder holder = new Holder(claim.name(), Thread.currentThread());
-		Hold hold = new Hold(holder, claim, this.onOpened.apply(claim));
+	private ClusterLock hold(HeldLock lock) {
+		lock.onAcquired();
+		Holder holder = new Holder(lock.name(), Thread.currentThread());
+		Hold hold = new Hold(holder, lock, this.onOpened.apply(lock));
 		hold.outer = this.holds.put(holder, hold);
 		return new Handle(hold);
 	}
@@ -278,9 +276,9 @@ public final class DefaultClusterLocks implements ClusterLocks {
 				.orElseThrow(() -> new IllegalMonitorStateException(
 						Printable.of("This thread does not hold lock '" + name + "'")));
 		}
-		keepInTransaction(hold.claim);
+		keepInTransaction(hold.lock);
 		release(hold);
-		return !hold.claim.isLost();
+		return !hold.lock.isLost();
 	}
 
 	/**
@@ -302,16 +300,16 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		if (hold.holder.thread() != Thread.currentThread()) {
 			Hold innermost = this.holds.remove(hold.holder);
 			if (innermost != null) {
-				innermost.claim.release();
+				innermost.lock.release();
 			}
 		}
 		else if (--hold.count == 0) {
 			hold.onClosed.run();
 			this.holds.computeIfPresent(hold.holder, (holder, innermost) -> innermost.open());
 			// the longest time does not apply to the rest of a transaction
-			hold.claim.onAcquired();
-			hold.claim.hold().limit(Duration.ZERO, ChronoUnit.FOREVER.getDuration());
-			hold.claim.close();
+			hold.lock.onAcquired();
+			hold.lock.hold().limit(Duration.ZERO, ChronoUnit.FOREVER.getDuration());
+			hold.lock.close();
 		}
 	}
 
@@ -323,7 +321,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 		private final Holder holder;
 
-		private final LockClaim claim;
+		private final HeldLock lock;
 
 		private final Runnable onClosed;
 
@@ -333,9 +331,9 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		/** The lost hold within which the thread has acquired the lock anew. */
 		private @Nullable Hold outer;
 
-		private Hold(Holder holder, LockClaim claim, Runnable onClosed) {
+		private Hold(Holder holder, HeldLock lock, Runnable onClosed) {
 			this.holder = holder;
-			this.claim = claim;
+			this.lock = lock;
 			this.onClosed = onClosed;
 		}
 
@@ -362,28 +360,28 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 		@Override
 		public String name() {
-			return this.hold.claim.name().text();
+			return this.hold.lock.name().text();
 		}
 
 		@Override
 		public long token() {
-			return this.hold.claim.token();
+			return this.hold.lock.token();
 		}
 
 		@Override
 		public boolean isHeld() {
-			return !this.closed.get() && this.hold.claim.isHeld();
+			return !this.closed.get() && this.hold.lock.isHeld();
 		}
 
 		@Override
 		public void setMaxHoldTime(Duration time) {
-			this.hold.claim.hold().limit(time, time);
+			this.hold.lock.hold().limit(time, time);
 		}
 
 		@Override
 		public void close() {
 			if (!this.closed.get()) {
-				keepInTransaction(this.hold.claim);
+				keepInTransaction(this.hold.lock);
 			}
 			closeNow();
 		}

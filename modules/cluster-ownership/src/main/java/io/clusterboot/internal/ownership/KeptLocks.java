@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeptLocks {
 
-	private final Set<LockClaim> claims = new HashSet<>();
+	private final Set<HeldLock> claims = new HashSet<>();
 
 	/** The asynchronous locks, which the transaction can acquire again. */
 	private final Map<LockName, AsyncLocks.Acquisition> acquisitions = new HashMap<>();
@@ -26,11 +26,11 @@ public final class KeptLocks {
 	 * @param afterwards runs when no transaction keeps the lock any longer
 	 * @return false if it keeps the lock already, or has ended
 	 */
-	synchronized boolean keep(LockClaim claim, Runnable afterwards) {
-		if (this.ended || !this.claims.add(claim)) {
+	synchronized boolean keep(HeldLock lock, Runnable afterwards) {
+		if (this.ended || !this.claims.add(lock)) {
 			return false;
 		}
-		claim.onKeptByTransaction(afterwards);
+		lock.onKeptByTransaction(afterwards);
 		return true;
 	}
 
@@ -46,7 +46,7 @@ public final class KeptLocks {
 		return this.ended;
 	}
 
-	public synchronized List<LockClaim> claims() {
+	public synchronized List<HeldLock> claims() {
 		return List.copyOf(this.claims);
 	}
 
@@ -56,7 +56,7 @@ public final class KeptLocks {
 			this.ended = true;
 			this.acquisitions.clear();
 		}
-		claims().forEach(LockClaim::onTransactionEnded);
+		claims().forEach(HeldLock::onTransactionEnded);
 	}
 
 }

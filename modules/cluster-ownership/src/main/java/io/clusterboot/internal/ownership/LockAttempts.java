@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.ownership.LockOutcome.Refused;
 import io.clusterboot.ownership.LockNotAcquiredException;
 import org.jspecify.annotations.Nullable;
 
@@ -27,53 +28,54 @@ final class LockAttempts {
 	}
 
 	/**
-	 * Returns a claim that has not started yet; see {@link LockClaim} and
+	 * Returns an attempt that has not started yet; see {@link LockAttempt} and
 	 * {@link LockTimeout}.
 	 * @throws LockNotAcquiredException if the current thread has yet to start the node
 	 */
-	LockClaim prepare(LockName name, Duration timeout, Duration overdue, @Nullable Thread thread, Runnable onChange) {
+	LockAttempt prepare(LockName name, Duration timeout, Duration overdue, @Nullable Thread thread, Runnable onChange) {
 		if (this.start.needsCurrentThread()) {
 			throw LockRefusal.NOT_STARTED.toException(name, 0, "");
 		}
-		return new LockClaim(name, LockTimeout.of(timeout, this.start.firstLeaderWait(), overdue), this.runtime, thread,
-				onChange);
+		return new LockAttempt(name, LockTimeout.of(timeout, this.start.firstLeaderWait(), overdue), this.runtime,
+				thread, onChange);
 	}
 
-	/**
-	 * Ends an attempt whose time is over or that has its answer.
-	 * @return why the claim was released; null if it has its lock
-	 */
-	@Nullable LockRefusal end(LockClaim claim) {
-		LockRefusal refusal = claim.refusal();
-		if (refusal == null) {
-			claim.onAcquired();
-			record(claim);
-			return null;
+	/** Ends an attempt whose time is over or that has its answer. */
+	LockOutcome end(LockAttempt attempt) {
+		LockOutcome outcome = attempt.end();
+		if (outcome instanceof Refused refused) {
+			abandon(attempt);
+			log(refused);
 		}
-		abandon(claim);
+		else {
+			((HeldLock) outcome).onAcquired();
+			record(attempt);
+		}
+		return outcome;
+	}
+
+	private void log(Refused refused) {
+		LockRefusal refusal = refused.reason();
 		if (Loggers.OWNERSHIP.isEnabledForLevel(refusal.level())) {
 			String lateness = (refusal == LockRefusal.NO_LEADER) ? this.runtime.timing().lateness().explainOr("") : "";
 			this.runtime.notices()
 				.log(refusal.level(), "ownership.lock-refused", refusal.name(),
-						refusal.describe(claim.name(), claim.waitedNanos(), claim.detail())
-								+ (lateness.isEmpty() ? "" : ". " + lateness),
-						null);
+						refused.describe() + (lateness.isEmpty() ? "" : ". " + lateness), null);
 		}
-		return refusal;
 	}
 
 	/** Ends an attempt without its lock. */
-	void abandon(LockClaim claim) {
-		claim.release();
-		record(claim);
+	void abandon(LockAttempt attempt) {
+		attempt.abandon();
+		record(attempt);
 	}
 
-	private void record(LockClaim claim) {
-		if (claim.isAnswered()) {
+	private void record(LockAttempt attempt) {
+		if (attempt.isAnswered()) {
 			this.start.onAnswer();
 		}
 		this.count.increment();
-		this.waitNanos.add(claim.waitedNanos());
+		this.waitNanos.add(attempt.waitedNanos());
 	}
 
 	long count() {

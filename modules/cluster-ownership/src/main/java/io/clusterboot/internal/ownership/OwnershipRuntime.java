@@ -226,7 +226,7 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 				listener.onRefused();
 				return 0L;
 			}
-			boolean patient = listener instanceof LockClaim lock && lock.isPatient();
+			boolean patient = listener instanceof LockAttempt attempt && attempt.isPatient();
 			long claim = this.session.claim(kind, key, inherited, patient, now);
 			this.listeners.put(claim, listener);
 			return claim;
@@ -248,15 +248,15 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 		new WaitingAttempts(this, wait).failWhenDue();
 	}
 
-	Stream<LockClaim> lockClaims() {
-		return this.listeners.values().stream().filter(LockClaim.class::isInstance).map(LockClaim.class::cast);
+	Stream<LockAttempt> lockAttempts() {
+		return this.listeners.values().stream().filter(LockAttempt.class::isInstance).map(LockAttempt.class::cast);
 	}
 
 	/** Fails an attempt, unless it has just got its lock. */
-	void stopWaiting(LockClaim claim) {
+	void stopWaiting(LockAttempt attempt) {
 		run((now) -> {
-			if (claim.token() == 0) {
-				claim.onStopped();
+			if (!attempt.isGranted()) {
+				attempt.onStopped();
 			}
 		});
 	}

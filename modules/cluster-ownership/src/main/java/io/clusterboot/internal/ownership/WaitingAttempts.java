@@ -21,33 +21,33 @@ final class WaitingAttempts {
 
 	private final long waitNanos;
 
-	private final List<LockClaim> waiting;
+	private final List<LockAttempt> waiting;
 
 	private long workedAt;
 
 	WaitingAttempts(OwnershipRuntime runtime, Duration wait) {
 		this.runtime = runtime;
 		this.waitNanos = wait.toNanos();
-		this.waiting = new ArrayList<>(runtime.lockClaims().filter((claim) -> claim.token() == 0).toList());
+		this.waiting = new ArrayList<>(runtime.lockAttempts().filter((attempt) -> !attempt.isGranted()).toList());
 		this.workedAt = System.nanoTime() - this.waitNanos;
 	}
 
 	/** Fails those whose time has passed, and repeats that until none waits. */
 	void failWhenDue() {
-		List<LockClaim> held = this.runtime.lockClaims()
-			.filter((claim) -> claim.token() != 0 && claim.isWorking())
+		List<LockAttempt> held = this.runtime.lockAttempts()
+			.filter((attempt) -> attempt.isGranted() && attempt.isWorking())
 			.toList();
-		Set<LockName> wanted = this.waiting.stream().map(LockClaim::name).collect(Collectors.toSet());
-		boolean granted = this.waiting.removeIf((claim) -> claim.token() != 0);
-		if (granted || held.stream().map(LockClaim::name).anyMatch(wanted::contains)) {
+		Set<LockName> wanted = this.waiting.stream().map(LockAttempt::name).collect(Collectors.toSet());
+		boolean granted = this.waiting.removeIf(LockAttempt::isGranted);
+		if (granted || held.stream().map(LockAttempt::name).anyMatch(wanted::contains)) {
 			this.workedAt = System.nanoTime();
 		}
 		else if (held.isEmpty() && System.nanoTime() - this.workedAt >= this.waitNanos) {
 			this.waiting.stream()
-				.filter((claim) -> claim.waitedNanos() >= this.waitNanos)
+				.filter((attempt) -> attempt.waitedNanos() >= this.waitNanos)
 				.forEach(this.runtime::stopWaiting);
 		}
-		this.waiting.removeIf((claim) -> claim.token() == 0 && claim.nanosLeft() <= 0);
+		this.waiting.removeIf((attempt) -> !attempt.isGranted() && attempt.nanosLeft() <= 0);
 		if (!this.waiting.isEmpty()) {
 			this.runtime.timer.after(POLL_MS, this::failWhenDue);
 		}

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The times of a lock that this process holds. */
 public final class WatchedHold implements WatchedWork {
 
-	private final LockClaim claim;
+	private final HeldLock lock;
 
 	private final @Nullable Thread thread;
 
@@ -21,8 +21,8 @@ public final class WatchedHold implements WatchedWork {
 
 	private volatile @Nullable Duration longestTime;
 
-	WatchedHold(LockClaim claim, @Nullable Thread thread) {
-		this.claim = claim;
+	WatchedHold(HeldLock lock, @Nullable Thread thread) {
+		this.lock = lock;
 		this.thread = thread;
 	}
 
@@ -48,7 +48,7 @@ public final class WatchedHold implements WatchedWork {
 
 	@Override
 	public String describe() {
-		return "the holder of lock '" + this.claim.name() + "'";
+		return "the holder of lock '" + this.lock.name() + "'";
 	}
 
 	@Override
@@ -76,12 +76,12 @@ public final class WatchedHold implements WatchedWork {
 	/** An open handle may be a leak, which blocks nothing after an expired lease. */
 	@Override
 	public boolean hasLostKey() {
-		return this.claim.isLost() && this.claim.isDowned() && this.thread != null && this.thread.isAlive();
+		return this.lock.isLost() && this.lock.isDowned() && this.thread != null && this.thread.isAlive();
 	}
 
 	@Override
 	public void interrupt() {
-		this.claim.onOverdue();
+		this.lock.onOverdue();
 	}
 
 }

@@ -9,8 +9,9 @@
  * <p>
  * {@code OwnershipRuntime} and {@code CoordinatorRuntime} connect them with messages and
  * with the thread of the leases. Each claim has a {@code ClaimListener}: a
- * {@code SingletonClaim} of {@code DefaultOwnership}, a {@code LockClaim} of
- * {@code DefaultClusterLocks}, or a {@code ShardClaim} of entities.
+ * {@code SingletonClaim} of {@code DefaultOwnership}, a {@code LockAttempt} of
+ * {@code DefaultClusterLocks}, or a {@code ShardClaim} of entities. A lock that is
+ * granted is a {@code HeldLock}, which its holder and transactions use.
  */
 @NullMarked
 package io.clusterboot.internal.ownership;

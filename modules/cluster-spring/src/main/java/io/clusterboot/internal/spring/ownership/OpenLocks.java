@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.clusterboot.internal.ownership.LockClaim;
+import io.clusterboot.internal.ownership.HeldLock;
 import io.clusterboot.internal.spring.transactions.Transaction;
 import io.clusterboot.internal.spring.transactions.TransactionObserver;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +34,11 @@ public final class OpenLocks implements Transaction.Participant {
 
 	private static final Observer OBSERVER = new Observer();
 
-	private final Set<LockClaim> givenUp = OF_THREAD.get()
+	private final Set<HeldLock> givenUp = OF_THREAD.get()
 		.values()
 		.stream()
 		.flatMap(Claims::inDoubt)
-		.filter(LockClaim::isGivenUp)
+		.filter(HeldLock::isGivenUp)
 		.collect(Collectors.toSet());
 
 	private OpenLocks() {
@@ -48,7 +48,7 @@ public final class OpenLocks implements Transaction.Participant {
 	 * Returns the listener for the locks of an application. The transaction managers stay
 	 * as they are until the first lock.
 	 */
-	public static Function<LockClaim, Runnable> listener(BeanFactory beans) {
+	public static Function<HeldLock, Runnable> listener(BeanFactory beans) {
 		SingletonSupplier<Observer> observer = SingletonSupplier.of(() -> OBSERVER.addTo(beans));
 		return (claim) -> {
 			Map<BeanFactory, Claims> ofThread = OF_THREAD.get();
@@ -69,10 +69,10 @@ public final class OpenLocks implements Transaction.Participant {
 
 	@Override
 	public void beforeCommit() {
-		Predicate<LockClaim> guards = (claim) -> !this.givenUp.contains(claim);
+		Predicate<HeldLock> guards = (claim) -> !this.givenUp.contains(claim);
 		for (Claims claims : OF_THREAD.get().values()) {
-			claims.open.stream().filter(guards).findFirst().ifPresent(LockClaim::confirm);
-			claims.inDoubt().filter(guards).forEach(LockClaim::confirm);
+			claims.open.stream().filter(guards).findFirst().ifPresent(HeldLock::confirm);
+			claims.inDoubt().filter(guards).forEach(HeldLock::confirm);
 		}
 	}
 
@@ -87,11 +87,11 @@ public final class OpenLocks implements Transaction.Participant {
 	 */
 	private static final class Claims {
 
-		private final Set<LockClaim> open = new LinkedHashSet<>();
+		private final Set<HeldLock> open = new LinkedHashSet<>();
 
-		private final Set<LockClaim> doubtful = ConcurrentHashMap.newKeySet();
+		private final Set<HeldLock> doubtful = ConcurrentHashMap.newKeySet();
 
-		private Stream<LockClaim> inDoubt() {
+		private Stream<HeldLock> inDoubt() {
 			return this.doubtful.stream().filter(this.open::contains);
 		}
 

@@ -2,8 +2,8 @@ package io.clusterboot.internal.spring.ownership;
 
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.clusterboot.internal.ownership.HeldLock;
 import io.clusterboot.internal.ownership.KeptLocks;
-import io.clusterboot.internal.ownership.LockClaim;
 import io.clusterboot.internal.spring.transactions.Transaction;
 import io.clusterboot.internal.spring.transactions.Transaction.Outcome;
 import io.clusterboot.internal.spring.transactions.Transaction.Stage;
@@ -33,7 +33,7 @@ public final class TransactionLocks implements Transaction.Participant {
 
 	@Override
 	public void beforeCommit() {
-		this.locks.claims().forEach(LockClaim::confirm);
+		this.locks.claims().forEach(HeldLock::confirm);
 	}
 
 	@Override

@@ -17,7 +17,7 @@ import io.clusterboot.internal.health.WatchdogSettings;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
-import io.clusterboot.internal.ownership.LockClaim;
+import io.clusterboot.internal.ownership.HeldLock;
 import io.clusterboot.internal.ownership.LockName;
 import io.clusterboot.internal.spring.integration.ClusterLockRegistry;
 import io.clusterboot.internal.spring.ownership.TransactionLocks;
@@ -247,7 +247,7 @@ class TransactionLocksTests {
 	@Test
 	void aTransactionCountsAsWorkAfterTheMinimumTimeOfItsLock() {
 		inTransaction((status) -> {
-			LockClaim claim = this.locks.tryClaim(LockName.ofKey("a"), Patience.LIMIT, Duration.ZERO);
+			HeldLock claim = this.locks.tryClaim(LockName.ofKey("a"), Patience.LIMIT, Duration.ZERO);
 			this.locks.keepInTransaction(claim);
 			claim.keep();
 			claim.close();
@@ -297,7 +297,7 @@ class TransactionLocksTests {
 			try (ClusterLock lock = this.locks.acquire("a", Patience.LIMIT)) {
 				lock.setMaxHoldTime(Patience.LIMIT);
 			}
-			LockClaim kept = TransactionLocks.of(Transaction.ofThread(), () -> {
+			HeldLock kept = TransactionLocks.of(Transaction.ofThread(), () -> {
 			}).claims().get(0);
 			assertThat(kept.work().longestTime(WatchdogSettings.DEFAULT)).isGreaterThan(Duration.ofDays(365));
 		});

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
-import io.clusterboot.internal.ownership.LockClaim;
+import io.clusterboot.internal.ownership.HeldLock;
 import io.clusterboot.internal.ownership.LockName;
 import io.clusterboot.internal.spring.feature.LockAdapter;
 import io.clusterboot.internal.suspension.Suspensions;
@@ -71,7 +71,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider, LockAd
 		try {
 			boolean starting = this.locks.start().awaitsFirstLeader();
 			long begun = System.nanoTime();
-			LockClaim claim = this.locks.tryClaim(LockName.ofKey(PREFIX + job), Duration.ZERO,
+			HeldLock claim = this.locks.tryClaim(LockName.ofKey(PREFIX + job), Duration.ZERO,
 					this.backlog.overdue(job));
 			if (starting) {
 				this.backlog.onWaited(job, Duration.ofNanos(System.nanoTime() - begun));
@@ -101,7 +101,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider, LockAd
 	}
 
 	/** Returns null if the work must not start, although this member has the lock. */
-	private @Nullable SimpleLock begin(LockConfiguration configuration, String key, LockClaim claim)
+	private @Nullable SimpleLock begin(LockConfiguration configuration, String key, HeldLock claim)
 			throws InterruptedException {
 		long begun = System.nanoTime();
 		boolean shared = this.suspensions.isShared(minimumLeft(configuration));
@@ -137,7 +137,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider, LockAd
 	}
 
 	/** Returns whether the work may start, and otherwise lifts its suspension. */
-	private boolean share(String key, LockClaim claim) throws InterruptedException {
+	private boolean share(String key, HeldLock claim) throws InterruptedException {
 		boolean held = false;
 		try {
 			await(this.suspensions.shared());
@@ -191,7 +191,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider, LockAd
 	/** A lock that is released between its minimum and its maximum time. */
 	private final class ClusterSimpleLock extends AbstractSimpleLock {
 
-		private final LockClaim claim;
+		private final HeldLock claim;
 
 		private final Instant atMostUntil;
 
@@ -207,7 +207,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider, LockAd
 		 * @param waited the wait for other members, which must not use up the maximum
 		 * time
 		 */
-		private ClusterSimpleLock(LockConfiguration configuration, LockClaim claim, Duration waited) {
+		private ClusterSimpleLock(LockConfiguration configuration, HeldLock claim, Duration waited) {
 			super(configuration);
 			this.claim = claim;
 			this.atMostUntil = end(configuration.getLockAtMostFor(),

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
-import io.clusterboot.internal.ownership.LockClaim;
+import io.clusterboot.internal.ownership.HeldLock;
 import io.clusterboot.internal.ownership.LockName;
 import io.clusterboot.internal.spring.shedlock.ClusterLockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
@@ -54,9 +54,9 @@ class ClusterLockProviderContractTests extends AbstractExtensibleLockProviderInt
 		assertThat(tryLock(lockName)).isEmpty();
 	}
 
-	private static Optional<LockClaim> tryLock(String lockName) {
+	private static Optional<HeldLock> tryLock(String lockName) {
 		try {
-			LockClaim lock = context.getBean(DefaultClusterLocks.class)
+			HeldLock lock = context.getBean(DefaultClusterLocks.class)
 				.tryClaim(LockName.ofKey("shedlock:" + lockName), Duration.ZERO, Duration.ZERO);
 			if (lock != null) {
 				lock.release();
