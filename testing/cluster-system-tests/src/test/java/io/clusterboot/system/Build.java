@@ -98,8 +98,13 @@ enum Build {
 		return Stream
 			.of(Stream.of(RELEASED.file(module + "/target/test-classes"), PRESENT.file(module + "/target/classes")),
 					RELEASED.testLibraries(module).filter(Build::isTestJar),
-					PRESENT.testLibraries(module).filter((jar) -> !isTestJar(jar)))
+					PRESENT.testLibraries(heirOf(module)).filter((jar) -> !isTestJar(jar)))
 			.flatMap((paths) -> paths);
+	}
+
+	/** The release tests all features in its auto-configuration. */
+	private static String heirOf(String module) {
+		return module.equals("cluster-spring-boot-autoconfigure") ? "cluster-application-tests" : module;
 	}
 
 	private Stream<Path> testLibraries(String module) {

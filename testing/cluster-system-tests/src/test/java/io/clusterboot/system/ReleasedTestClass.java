@@ -1,5 +1,7 @@
 package io.clusterboot.system;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -21,6 +23,13 @@ import io.clusterboot.testsupport.Project;
 record ReleasedTestClass(JavaClass type) {
 
 	private static final Path RELEASE = Build.RELEASED.file("");
+
+	private static final List<Path> PRESENT_SOURCES = Project.modules()
+		.stream()
+		.map((module) -> module.resolve("src/test/java"))
+		.filter(Files::exists)
+		.flatMap(ReleasedTestClass::filesIn)
+		.toList();
 
 	private static final String TEST = "(org\\.junit|net\\.jqwik)\\..*(Test|TestFactory|TestTemplate|Property|Example)";
 
@@ -83,14 +92,30 @@ record ReleasedTestClass(JavaClass type) {
 
 	/** Returns whether this build lacks the class or a superclass, or differs in one. */
 	boolean hasChanged() {
-		return sources().anyMatch((source) -> !Files.exists(Project.resolve(Project.ROOT, source))
-				|| !withoutTags(Build.RELEASED.read(source)).equals(withoutTags(Build.PRESENT.read(source))));
+		return sources().anyMatch((source) -> inThisBuild(source)
+			.noneMatch((present) -> withoutTags(Build.RELEASED.read(source)).equals(withoutTags(present))));
 	}
 
 	/** Returns whether this build has a test method, in the class or a superclass. */
 	boolean isInThisBuild(String method) {
-		return sources().filter((source) -> Files.exists(Project.resolve(Project.ROOT, source)))
-			.anyMatch((source) -> Build.PRESENT.read(source).contains(" " + method + "("));
+		return sources().flatMap(ReleasedTestClass::inThisBuild)
+			.anyMatch((source) -> source.contains(" " + method + "("));
+	}
+
+	/** Returns the text of a source of the release, wherever it now stands. */
+	private static Stream<String> inThisBuild(String source) {
+		return PRESENT_SOURCES.stream()
+			.filter((file) -> file.endsWith(Path.of(source).getFileName()))
+			.map((file) -> Build.PRESENT.read(Project.ROOT.relativize(file).toString()));
+	}
+
+	private static Stream<Path> filesIn(Path directory) {
+		try (Stream<Path> files = Files.walk(directory)) {
+			return files.toList().stream();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	private Stream<String> sources() {
