@@ -715,9 +715,11 @@ class EntityRollbackContractTests {
 		@Override
 		public Mono<Void> enterAndGiveUp(boolean onAnotherThread) {
 			this.guests++;
+			// On the thread that begins the transaction, so the time is up only after
+			// that
 			CompletableFuture<Boolean> timeIsUp = new CompletableFuture<>();
 			return Mono.<Void>never()
-				.doOnRequest((count) -> timeIsUp.completeAsync(() -> true))
+				.doOnRequest((count) -> timeIsUp.completeAsync(() -> true, Schedulers.single()::schedule))
 				.as(TransactionalOperator.create(this.reactive)::transactional)
 				.subscribeOn(onAnotherThread ? Schedulers.parallel() : Schedulers.immediate())
 				.timeout(Mono.fromFuture(timeIsUp), Mono.empty());
@@ -1059,7 +1061,7 @@ class EntityRollbackContractTests {
 		@Override
 		protected Mono<Void> doBegin(TransactionSynchronizationManager manager, Object transaction,
 				TransactionDefinition definition) {
-			return Mono.<Void>empty().publishOn(Schedulers.parallel());
+			return Mono.<Void>empty().publishOn(Schedulers.single());
 		}
 
 		@Override
