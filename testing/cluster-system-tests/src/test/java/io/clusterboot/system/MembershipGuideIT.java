@@ -1,23 +1,17 @@
 package io.clusterboot.system;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-import com.example.demo.DemoApplication;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -36,9 +30,10 @@ class MembershipGuideIT {
 
 	private static final Pattern JSON = Pattern.compile("(?s)```json\n(.*?)```");
 
-	@Test
-	void killedWorkerIsLoggedAndReplaced(@TempDir Path directory) throws IOException {
-		Path launcher = writeLauncher(directory.resolve("demo.jar"));
+	@ParameterizedTest(name = "with the modules of features: {0}")
+	@ValueSource(booleans = { true, false })
+	void killedWorkerIsLoggedAndReplaced(boolean features, @TempDir Path directory) throws IOException {
+		Path launcher = features ? DemoLauncher.write(directory) : DemoLauncher.writeWithoutFeatures(directory);
 		ClusterProcess web = member("guide-web", "web", launcher);
 		ClusterProcess one = member("guide-worker-1", "worker", launcher);
 		ClusterProcess other = member("guide-worker-2", "worker", launcher);
@@ -65,20 +60,6 @@ class MembershipGuideIT {
 			await().atMost(TIMEOUT)
 				.untilAsserted(() -> assertThat(fields(state(leader))).containsExactlyInAnyOrderElementsOf(documented));
 		}
-	}
-
-	/** Writes a jar that starts the application with the class path of this test. */
-	private static Path writeLauncher(Path jar) throws IOException {
-		Manifest manifest = new Manifest();
-		Attributes attributes = manifest.getMainAttributes();
-		attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-		attributes.put(Attributes.Name.MAIN_CLASS, DemoApplication.class.getName());
-		attributes.put(Attributes.Name.CLASS_PATH,
-				Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-					.map((entry) -> Path.of(entry).toUri().toString())
-					.collect(Collectors.joining(" ")));
-		new JarOutputStream(Files.newOutputStream(jar), manifest).close();
-		return jar;
 	}
 
 	private static ClusterProcess member(String name, String role, Path launcher) {
