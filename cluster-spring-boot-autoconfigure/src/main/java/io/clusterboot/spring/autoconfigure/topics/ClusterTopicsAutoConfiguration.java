@@ -31,7 +31,7 @@ import org.springframework.util.ClassUtils;
  * {@link EnableAutoConfiguration Auto-configuration} for {@link ClusterTopics}.
  */
 @AutoConfiguration(after = ClusterMessagingAutoConfiguration.class)
-@ConditionalOnBean(MessageThreads.class)
+@ConditionalOnBean(ClusterMessagingAutoConfiguration.class)
 @ConditionalOnMissingBean(ClusterTopics.class)
 public final class ClusterTopicsAutoConfiguration {
 
