@@ -31,7 +31,7 @@ class ManagementServiceTests {
 			history                 | 200 | entries
 			traffic                 | 200 | peers
 			topics                  | 200 | topics
-			entities                | 200 | hosts
+			entities                | 404 |
 			jobs                    | 200 | jobs
 			jobs/report             | 404 |
 			127.0.0.1:7947          | 200 | upNumber

@@ -85,6 +85,14 @@ class AnyMemberAnswersTests {
 	}
 
 	@Test
+	void theClusterPortAnswersForTheEntities() {
+		ManagementService service = new ManagementService(viewer.getBeanProvider(ClusterEndpoint.class), false, true);
+		assertThat(service.handle("{ \"path\": \"entities\" }".getBytes(StandardCharsets.UTF_8)))
+			.succeedsWithin(Patience.LIMIT)
+			.satisfies((answer) -> assertThat(JsonMapper.shared().readTree(answer).path("body").has("hosts")).isTrue());
+	}
+
+	@Test
 	@Tag("slow")
 	@Tag("patient")
 	void showsTheProblemsOfAnotherMemberUntilTheyEnd() {
