@@ -58,6 +58,7 @@ class CronTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void runsThatWaitForTheirTurnMoveWithTheirShards() {
 		forSeeds(2, 300, 120, 4, 1000, () -> {
 			awaitDueTime();
@@ -93,6 +94,7 @@ class CronTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("slow")
 	void runsThatOutlastTheTimeForOffersCostNoneOfTheirNeighbours(boolean namesFormerHolders) {
 		forSeeds(2, 300, 300, 7, 12_000, () -> {
 			this.entities.namesFormerHolders = namesFormerHolders;
@@ -278,6 +280,7 @@ class CronTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aCrashBetweenTwoRunsCountsNone() {
 		forSeeds(2, 32, 300, null, 10, () -> {
 			awaitDueTime();
