@@ -53,6 +53,9 @@ class ReleasedApiIT {
 				.filter((access) -> access.getLevel() >= AccessModifier.PROTECTED.getLevel())
 				.isPresent())
 			.collect(Collectors.toCollection(ArrayList::new));
+		// the types in an interface are public, even if no program can see the interface
+		Set<String> visible = releasedTypes.stream().map(JApiClass::getFullyQualifiedName).collect(Collectors.toSet());
+		releasedTypes.removeIf((type) -> !visible.contains(type.getFullyQualifiedName().replaceFirst("\\$.*", "")));
 		// the comparison also has the package-private members, which no program can use
 		new OutputFilter(Options.newDefault()).filter(releasedTypes);
 		assertThat(releasedTypes).extracting(JApiClass::getFullyQualifiedName)
