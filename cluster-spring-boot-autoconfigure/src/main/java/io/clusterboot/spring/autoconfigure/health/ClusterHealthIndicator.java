@@ -102,7 +102,7 @@ public class ClusterHealthIndicator extends AbstractHealthIndicator {
 	}
 
 	private static String messageOf(Problem problem) {
-		String type = Finding.nameOf(problem.type());
+		String type = Finding.nameOf(problem.type().name());
 		return HarmlessTexts.includeProblem(type) ? problem.message() : type + ": " + HIDDEN;
 	}
 

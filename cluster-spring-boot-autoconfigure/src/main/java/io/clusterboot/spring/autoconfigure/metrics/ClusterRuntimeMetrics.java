@@ -12,7 +12,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberUnreachableEvent;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.NodeServices;
-import io.clusterboot.internal.health.Problem;
+import io.clusterboot.internal.health.Problems;
 import io.clusterboot.internal.publishing.OncePerState;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.sharing.Finding;
@@ -65,14 +65,13 @@ final class ClusterRuntimeMetrics implements MeterBinder {
 			.builder("clusterboot.uncallable", this.cluster, (cluster) -> ClusterRuntime.uncallableFrom(cluster).size())
 			.description("Reachable members to which this node cannot connect for messages")
 			.register(registry);
-		for (Problem.Type type : Problem.Type.values()) {
-			Gauge
-				.builder("clusterboot.problems", NodeServices.of(this.cluster).problems(),
-						(all) -> all.current().stream().filter((problem) -> problem.type() == type).count())
-				.description("Problems of this node")
-				.tag("type", Finding.nameOf(type))
-				.register(registry);
-		}
+		Problems problems = NodeServices.of(this.cluster).problems();
+		problems.observeKinds((type) -> Gauge
+			.builder("clusterboot.problems", problems,
+					(all) -> all.current().stream().filter((problem) -> problem.type().equals(type)).count())
+			.description("Problems of this node")
+			.tag("type", Finding.nameOf(type.name()))
+			.register(registry));
 		if (this.transport != null && this.transport.certificateExpiry() != null) {
 			TimeGauge
 				.builder("clusterboot.certificate.expiry", this.transport, TimeUnit.SECONDS,

@@ -62,10 +62,17 @@ class HiddenValuesTests {
 			.isEqualTo(new Answer("idle", HIDDEN, List.of(HIDDEN), null, 7, Instant.EPOCH));
 	}
 
+	@Test
+	void hidesTheProblemOfAFeature() {
+		this.services.problems().add(() -> List.of(new Problem(() -> "UNREAD_IDS", "the text")));
+		assertThat(hide(this.endpoint.cluster()).problems().get(0).message()).isEqualTo(HIDDEN);
+		assertThat(new ClusterHealthIndicator(this.cluster).health().getDetails()).containsEntry("problems",
+				List.of("unread-ids: ****** (see the log, or the endpoint cluster)"));
+	}
+
 	@ParameterizedTest
-	@CsvSource({ "UNREAD_IDS, false", "UNREAD_DEADLINES, false", "SLOW_WORK, false", "STUCK_WORK, false", "SPLIT, true",
-			"OTHER_DATABASE, true", "ONLY_STANDBY, true", "SILENT_LEADER, true", "NO_ROUTEE, true",
-			"DEAD_THREAD, true" })
+	@CsvSource({ "SLOW_WORK, false", "STUCK_WORK, false", "SPLIT, true", "OTHER_DATABASE, true", "ONLY_STANDBY, true",
+			"SILENT_LEADER, true", "NO_ROUTEE, true", "DEAD_THREAD, true" })
 	void showsOnlyProblemsThatCannotQuoteTheApplication(Problem.Type type, boolean shown) {
 		this.services.problems().add(() -> List.of(new Problem(type, "the text")));
 		ProblemDescriptor problem = hide(this.endpoint.cluster()).problems().get(0);

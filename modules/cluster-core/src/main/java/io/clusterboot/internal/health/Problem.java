@@ -7,10 +7,31 @@ package io.clusterboot.internal.health;
  * @param type the kind of problem
  * @param message what is wrong and, unless only the log says it, what to do
  */
-public record Problem(Type type, String message) {
+public record Problem(Kind type, String message) {
 
-	/** The kinds of problems. */
-	public enum Type {
+	/**
+	 * A kind of problem. A feature implements it with an enum, whose constants it
+	 * {@linkplain Problems#declare declares}.
+	 */
+	public interface Kind {
+
+		/** Returns the name of the constant, on which tools and alerts rely. */
+		String name();
+
+		/** Returns whether the health of the node is DEGRADED. */
+		default boolean degrades() {
+			return true;
+		}
+
+		/** Returns whether the process needs a restart, so that its liveness fails. */
+		default boolean fatal() {
+			return false;
+		}
+
+	}
+
+	/** The kinds of problems that each node may have. */
+	public enum Type implements Kind {
 
 		/** A live node is outside the group of this node. */
 		SPLIT,
@@ -27,12 +48,6 @@ public record Problem(Type type, String message) {
 		/** Messages fail, because no available member has their handler. */
 		NO_ROUTEE,
 
-		/** The stored deadlines of a type of entities cannot be read. */
-		UNREAD_DEADLINES,
-
-		/** The list of the entities that are always on cannot be read. */
-		UNREAD_IDS,
-
 		/** A run, a hold, an entity call or a listener takes unusually long. */
 		SLOW_WORK,
 
@@ -42,15 +57,13 @@ public record Problem(Type type, String message) {
 		/** A thread that the node needs has died. */
 		DEAD_THREAD;
 
-		/**
-		 * Returns whether the health of the node is DEGRADED. It does not depend on
-		 * whether another application runs.
-		 */
+		/** The health does not depend on whether another application runs. */
+		@Override
 		public boolean degrades() {
 			return this != NO_ROUTEE;
 		}
 
-		/** Returns whether the process needs a restart, so that its liveness fails. */
+		@Override
 		public boolean fatal() {
 			return this == STUCK_WORK || this == DEAD_THREAD;
 		}

@@ -1,8 +1,11 @@
 package io.clusterboot.internal.health;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -13,7 +16,26 @@ public final class Problems {
 
 	private final List<Supplier<List<Problem>>> sources = new CopyOnWriteArrayList<>();
 
+	private final Set<Problem.Kind> kinds = new LinkedHashSet<>(List.of(Problem.Type.values()));
+
+	private final List<Consumer<Problem.Kind>> kindObservers = new ArrayList<>();
+
 	private volatile List<String> nameConflicts = List.of();
+
+	/** Adds the kinds of a feature, so that each has a meter before it occurs. */
+	public synchronized void declare(Problem.Kind... added) {
+		for (Problem.Kind kind : added) {
+			if (this.kinds.add(kind)) {
+				this.kindObservers.forEach((observer) -> observer.accept(kind));
+			}
+		}
+	}
+
+	/** Passes each kind to an observer once, including those that are declared later. */
+	public synchronized void observeKinds(Consumer<Problem.Kind> observer) {
+		this.kindObservers.add(observer);
+		this.kinds.forEach(observer);
+	}
 
 	/** Adds a source. Any thread calls it, and it must not block. */
 	public void add(Supplier<List<Problem>> source) {

@@ -23,7 +23,12 @@ public record Finding(String state, String detail) {
 
 	/** Returns a state as the endpoint and the meters show it. */
 	public static String nameOf(Enum<?> state) {
-		return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
+		return nameOf(state.name());
+	}
+
+	/** Returns the name of a constant as the endpoint and the meters show it. */
+	public static String nameOf(String constant) {
+		return constant.toLowerCase(Locale.ROOT).replace('_', '-');
 	}
 
 	static String format(List<Finding> findings) {

@@ -51,7 +51,7 @@ public final class ProblemSharing implements AutoCloseable {
 		return problems.current()
 			.stream()
 			.sorted(Comparator.comparing((problem) -> !problem.type().fatal()))
-			.map((problem) -> new Finding(problem.type(), problem.message()))
+			.map((problem) -> new Finding(Finding.nameOf(problem.type().name()), problem.message()))
 			.toList();
 	}
 

@@ -98,7 +98,7 @@ final class DeadlineWaker extends Poller {
 		this.notices.log(Level.WARN, "entities.deadlines-unread", this.type.name(),
 				message + ". Correct the EntityDeadlines bean, and give its query an index and a timeout",
 				(this.problem == null) ? exception : null);
-		this.problem = new Problem(Problem.Type.UNREAD_DEADLINES, message);
+		this.problem = new Problem(EntityProblem.UNREAD_DEADLINES, message);
 	}
 
 	/** The type at its host. */

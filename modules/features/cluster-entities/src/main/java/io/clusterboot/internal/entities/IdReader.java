@@ -86,7 +86,7 @@ final class IdReader extends Poller {
 		String message = Printable.of("Ids of " + this.type + " cannot be read: " + detail);
 		this.notices.log(Level.WARN, "entities.ids-unread", this.type, message + advice,
 				(this.problem == null) ? exception : null);
-		this.problem = new Problem(Problem.Type.UNREAD_IDS, message);
+		this.problem = new Problem(EntityProblem.UNREAD_IDS, message);
 	}
 
 	/** The host has no room for a list. */

@@ -108,6 +108,7 @@ class AnyMemberAnswersTests {
 		worker.getBeanProvider(MeterBinder.class).forEach((binder) -> binder.bindTo(meters));
 		assertThat(meters.get("clusterboot.problems").tag("type", "stuck-work").gauge().value()).isOne();
 		assertThat(meters.get("clusterboot.problems").tag("type", "split").gauge().value()).isZero();
+		assertThat(meters.get("clusterboot.problems").tag("type", "unread-ids").gauge().value()).isZero();
 		problems.clear();
 		await().untilAsserted(() -> assertThat(read("").required("problems")).isEmpty());
 	}

@@ -151,7 +151,7 @@ class StandbyTests {
 		return lock.isPresent();
 	}
 
-	private static Stream<Problem.Type> problems(ApplicationContext member) {
+	private static Stream<Problem.Kind> problems(ApplicationContext member) {
 		return NodeServices.of(cluster(member)).problems().current().stream().map(Problem::type);
 	}
 

@@ -9,6 +9,7 @@ import javax.sql.DataSource;
 
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
+import io.clusterboot.internal.entities.EntityProblem;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntitySettings;
 import io.clusterboot.internal.entities.MemberEntities;
@@ -109,6 +110,7 @@ public final class ClusterEntitiesAutoConfiguration {
 			ClusterEntityProperties properties, ObjectProvider<MessageObserver> observers) {
 		EntitySettings settings = properties.settings();
 		MessageObserver observer = observers.getIfAvailable();
+		services.cluster().services().problems().declare(EntityProblem.values());
 		return new EntityNode(Set.copyOf(cluster.roles())::contains, properties.context(),
 				(started) -> MemberEntities.create(services, settings, threads.executor(), observer));
 	}
