@@ -10,9 +10,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.integration.support.SmartLifecycleRoleController;
 
 /**
@@ -25,8 +25,8 @@ import org.springframework.integration.support.SmartLifecycleRoleController;
 public final class ClusterDiagnosticsAutoConfiguration {
 
 	@Bean
-	static ClusterPropertiesCheck clusterPropertiesCheck(ApplicationContext context) {
-		return new ClusterPropertiesCheck(context.getEnvironment(), context.getClassLoader());
+	static ClusterPropertiesCheck clusterPropertiesCheck(Environment environment) {
+		return new ClusterPropertiesCheck(environment);
 	}
 
 	@Configuration(proxyBeanMethods = false)

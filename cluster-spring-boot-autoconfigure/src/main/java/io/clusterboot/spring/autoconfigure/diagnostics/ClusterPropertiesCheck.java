@@ -93,16 +93,14 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 
 	private final NearMisses nearMisses;
 
-	private final List<Class<?>> records;
+	private final List<Class<?>> records = records(getClass().getClassLoader());
 
 	/** The names below the prefix that are left to {@link MissingModuleCheck}. */
-	private final Set<String> withoutModule;
+	private final Set<String> withoutModule = MissingModuleCheck.missing(getClass().getClassLoader()).keySet();
 
-	ClusterPropertiesCheck(Environment environment, @Nullable ClassLoader classLoader) {
+	ClusterPropertiesCheck(Environment environment) {
 		this.environment = environment;
 		this.nearMisses = new NearMisses(environment);
-		this.records = records(classLoader);
-		this.withoutModule = MissingModuleCheck.missing(classLoader).keySet();
 	}
 
 	/** Returns the records whose components are the names below the prefix. */

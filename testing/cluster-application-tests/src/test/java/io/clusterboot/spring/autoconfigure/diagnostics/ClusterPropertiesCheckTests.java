@@ -173,7 +173,7 @@ class ClusterPropertiesCheckTests {
 	}
 
 	private static void check(Environment environment) {
-		new ClusterPropertiesCheck(environment, null).postProcessBeanFactory(new DefaultListableBeanFactory());
+		new ClusterPropertiesCheck(environment).postProcessBeanFactory(new DefaultListableBeanFactory());
 	}
 
 }
