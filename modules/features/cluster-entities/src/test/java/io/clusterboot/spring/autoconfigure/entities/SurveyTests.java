@@ -37,7 +37,7 @@ import static org.mockito.Mockito.mock;
  * Tests for {@link EntityQuery} and its {@link Survey}. Tools rely on the names in the
  * answer.
  */
-class EntityQueryTests {
+class SurveyTests {
 
 	private final Messenger messenger = mock();
 
