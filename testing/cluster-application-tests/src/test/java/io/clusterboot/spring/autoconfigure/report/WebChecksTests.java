@@ -122,6 +122,7 @@ class WebChecksTests {
 	@Test
 	void theLineForABrokerCoversPrefixesWithoutASlash() {
 		this.servlet.withUserConfiguration(DottedBroker.class)
+			.withConfiguration(AutoConfigurations.of(ClusterWebSocketAutoConfiguration.class))
 			.run((context) -> assertThat(remedy(context, "websocket-broker")).contains("destinations=/**,topic.**`"));
 	}
 
