@@ -12,8 +12,8 @@
 	<description>Spring Boot auto-configuration for membership in a cluster and messages between members</description>
 
 	<properties>
-		<!-- Many tests wait for elections and leases, so a class uses half a core on average. -->
-		<forkCount>3</forkCount>
+		<!-- Each further JVM has to load Spring again. -->
+		<forkCount>2</forkCount>
 	</properties>
 
 	<dependencies>
@@ -293,4 +293,14 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<profile>
+			<id>slow</id>
+			<properties>
+				<!-- Many slow tests wait for elections and leases, so a class uses half a core on average. -->
+				<forkCount>3</forkCount>
+			</properties>
+		</profile>
+	</profiles>
 </project>

@@ -13,8 +13,8 @@
 	<description>Tests that start applications with the starter in one JVM, and rules that hold across modules</description>
 
 	<properties>
-		<!-- Many tests wait for elections and leases, so a class uses half a core on average. -->
-		<forkCount>3</forkCount>
+		<!-- Each further JVM has to load Spring again. -->
+		<forkCount>2</forkCount>
 	</properties>
 
 	<dependencies>
@@ -337,4 +337,14 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<profiles>
+		<profile>
+			<id>slow</id>
+			<properties>
+				<!-- Many slow tests wait for elections and leases, so a class uses half a core on average. -->
+				<forkCount>3</forkCount>
+			</properties>
+		</profile>
+	</profiles>
 </project>

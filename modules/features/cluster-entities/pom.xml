@@ -151,4 +151,14 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<profile>
+			<id>slow</id>
+			<properties>
+				<!-- As in the parent, whose profile the value above would override. -->
+				<forkCount>3</forkCount>
+			</properties>
+		</profile>
+	</profiles>
 </project>
