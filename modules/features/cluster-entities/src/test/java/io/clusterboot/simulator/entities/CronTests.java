@@ -48,6 +48,7 @@ class CronTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLeaderThatKnowsNoFormerHolderCostsNoRunEither() {
 		forSeeds(2, 32, 60, 2, 7000, () -> {
 			this.entities.namesFormerHolders = false;
@@ -82,6 +83,7 @@ class CronTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLeaderWhosePassivationsOutlastTheTimeForOffersLosesNoRun() {
 		forSeeds(2, 200, 120, 2, 1000, () -> {
 			// the time for offers ends before most shards had their turn
@@ -106,6 +108,7 @@ class CronTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aDeploymentThatRenamesAMethodCountsTheRunsThatWereOwed() {
 		forSeeds(1, 100, 300, 1, 3000, () -> {
 			stop(this.cluster.node(3));
@@ -142,6 +145,7 @@ class CronTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anIdThatIsListedLongAfterACrashCountsNoRunAsLost() {
 		forSeeds(1, 32, 300, null, 10, () -> {
 			List<String> all = this.ids;
@@ -159,6 +163,7 @@ class CronTests {
 
 	@ParameterizedTest
 	@CsvSource({ "CRASH, false", "CRASH, true", "FREEZE, false", "FREEZE, true", "SPLIT, false", "SPLIT, true" })
+	@Tag("slow")
 	void aFailureJustBeforeTheRunsCostsNone(Failure failure, boolean ofLeader) {
 		forSeeds(1, 32, 90, null, 10, () -> {
 			awaitSecondsBeforeDueTime();
@@ -269,6 +274,7 @@ class CronTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aStopOfAllHostsCountsTheRunsThatWereOwed() {
 		forSeeds(2, 200, 300, 1, 3000, () -> {
 			awaitDueTime();

@@ -69,6 +69,7 @@ class FailingIdsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void noShardMovesToAndFroBesideAHostWithoutAList() {
 		forSeeds(2, 16, () -> {
 			breakHost(this.cluster.node(1));
@@ -161,6 +162,7 @@ class FailingIdsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theEndOfAnOutageMovesNothingAlthoughTheHostsNoticeItOneByOne() {
 		this.delay = Duration.ofMinutes(1);
 		forSeeds(1, 16, () -> {
@@ -177,6 +179,7 @@ class FailingIdsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aHostThatStartsDuringAnOutageGetsHardlyMoreThanItsShare() {
 		this.delay = Duration.ofSeconds(20);
 		forSeeds(2, 32, () -> {
