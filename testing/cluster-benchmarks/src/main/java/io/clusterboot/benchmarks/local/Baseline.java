@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Combines the application of this build with the modules of another one.
@@ -21,7 +24,7 @@ public final class Baseline {
 	 * @param checkout the other build
 	 * @param directory where the copy goes
 	 * @return the copy
-	 * @throws IOException if the other build lacks a module
+	 * @throws IOException if a module of the other build has no jar
 	 */
 	public static Path link(Path jar, Path checkout, Path directory) throws IOException {
 		Path links = Files.createDirectory(directory.resolve("lib"));
@@ -29,21 +32,28 @@ public final class Baseline {
 			for (Path library : libraries) {
 				String name = library.getFileName().toString();
 				Path target = name.startsWith("cluster-") ? find(checkout, name.replaceFirst("-\\d.*", "")) : library;
-				Files.createSymbolicLink(links.resolve(name), target.toAbsolutePath());
+				if (target != null) {
+					Files.createSymbolicLink(links.resolve(name), target.toAbsolutePath());
+				}
 			}
 		}
 		return Files.copy(jar, directory.resolve("benchmarks.jar"));
 	}
 
-	private static Path find(Path checkout, String module) throws IOException {
-		// The auto-configuration and the starter are at the top.
-		Path folder = Files.isDirectory(checkout.resolve("modules").resolve(module)) ? checkout.resolve("modules")
-				: checkout;
-		try (Stream<Path> files = Files.list(folder.resolve(module).resolve("target"))) {
-			return files.filter((file) -> file.getFileName().toString().matches(module + "-[\\d.]+(-SNAPSHOT)?\\.jar"))
-				.findFirst()
-				.orElseThrow(() -> new IOException(checkout + " has no jar of " + module + ". Build it first"));
+	/** Returns null if the other build has the classes of that module in others. */
+	private static @Nullable Path find(Path checkout, String module) throws IOException {
+		for (String folder : List.of("", "modules", "modules/features")) {
+			Path directory = checkout.resolve(folder).resolve(module);
+			if (Files.isDirectory(directory)) {
+				try (Stream<Path> files = Files.list(directory.resolve("target"))) {
+					return files
+						.filter((file) -> file.getFileName().toString().matches(module + "-[\\d.]+(-SNAPSHOT)?\\.jar"))
+						.findFirst()
+						.orElseThrow(() -> new IOException(checkout + " has no jar of " + module + ". Build it first"));
+				}
+			}
 		}
+		return null;
 	}
 
 }
