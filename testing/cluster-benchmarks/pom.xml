@@ -134,6 +134,14 @@
 			<artifactId>picocli</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>io.grpc</groupId>
+			<artifactId>grpc-stub</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.projectreactor</groupId>
+			<artifactId>reactor-core</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.apache.pekko</groupId>
 			<artifactId>pekko-cluster_2.13</artifactId>
 			<version>${pekko.version}</version>

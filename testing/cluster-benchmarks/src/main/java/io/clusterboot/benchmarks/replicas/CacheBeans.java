@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.ApplicationRunner;
+import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
@@ -26,15 +27,25 @@ class CacheBeans {
 	/** The name of the cache. */
 	static final String CACHE = "prices";
 
+	/** The name of the cache for changes, which would otherwise cause misses. */
+	static final String WRITTEN = "stock";
+
 	@Bean
 	CaffeineCacheManager cacheManager() {
-		return new CaffeineCacheManager(CACHE);
+		return new CaffeineCacheManager(CACHE, WRITTEN);
+	}
+
+	static Cache writtenIn(CacheManager caches) {
+		return Objects.requireNonNull(caches.getCache(WRITTEN));
 	}
 
 	@Bean
 	ApplicationRunner hits(Loads loads, Prices prices, CacheManager caches,
 			@Value("${clusterboot.cache.names:}") String listed) {
 		loads.addHits(prices::find, prices::misses);
+		if (listed.isEmpty()) {
+			loads.addWrites(writtenIn(caches), Runnable::run);
+		}
 		return (arguments) -> Assert.state(
 				listed.isEmpty() == (Objects.requireNonNull(caches.getCache(CACHE)).getClass() == CaffeineCache.class),
 				"The cache must be a plain one unless it is listed");

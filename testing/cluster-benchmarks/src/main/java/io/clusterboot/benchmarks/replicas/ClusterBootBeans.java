@@ -1,6 +1,8 @@
 package io.clusterboot.benchmarks.replicas;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.benchmarks.local.Members;
@@ -14,8 +16,11 @@ import io.clusterboot.spring.ImportClusterServices;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
+import reactor.core.publisher.Flux;
+
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -51,9 +56,26 @@ class ClusterBootBeans {
 		loads.addCalls(Measure.call, catalog::find);
 		loads.addEntities((id) -> entities.get(Counter.class, "counter-" + id).count(id),
 				(id) -> entities.get(Counter.class, "counter-" + id).countAsync(id));
-		loads.addEvents(events::publishEvent, (batch) -> batch.forEach(events::publishEvent));
+		loads.addEvents(events::publishEvent, (batch) -> batch.forEach(events::publishEvent), events::publishEvent);
+		loads.addUploads(catalog::upload);
+		loads.addStreams((size, receiver) -> catalog.all(size).doOnNext(receiver).blockLast());
 		loads.addMessages((message) -> template.anyMember(ROLE).send("items", message));
 		return (arguments) -> Members.awaitFormation(cluster, 3);
+	}
+
+	/** A burst has arrived when the host has dropped a key that is evicted after it. */
+	@Bean
+	ApplicationRunner writes(Loads loads, CacheManager caches, Catalog catalog) {
+		AtomicLong markers = new AtomicLong();
+		return (arguments) -> loads.addWrites(CacheBeans.writtenIn(caches), (burst) -> {
+			String marker = "marker-" + markers.incrementAndGet();
+			catalog.loadIntoCache(marker);
+			burst.run();
+			CacheBeans.writtenIn(caches).evict(marker);
+			while (catalog.hasInCache(marker)) {
+				LockSupport.parkNanos(100_000);
+			}
+		});
 	}
 
 	@Bean
@@ -65,6 +87,11 @@ class ClusterBootBeans {
 	@EventListener
 	void onEvent(Item event) {
 		this.replica.onEvent(event);
+	}
+
+	@EventListener
+	void onOrder(Order event) {
+		this.replica.onEvent(event.item());
 	}
 
 	@ClusterListener("items")
@@ -89,13 +116,41 @@ class ClusterBootBeans {
 
 		Item find(int key);
 
+		int upload(byte[] bytes);
+
+		Flux<Item> all(int size);
+
+		void loadIntoCache(String key);
+
+		boolean hasInCache(String key);
+
 	}
 
-	record CatalogService(Replica replica) implements Catalog {
+	record CatalogService(Replica replica, CacheManager caches) implements Catalog {
 
 		@Override
 		public Item find(int key) {
 			return new Item(key, 0, this.replica.number());
+		}
+
+		@Override
+		public int upload(byte[] bytes) {
+			return bytes.length;
+		}
+
+		@Override
+		public Flux<Item> all(int size) {
+			return Flux.range(0, size).map(this::find);
+		}
+
+		@Override
+		public void loadIntoCache(String key) {
+			CacheBeans.writtenIn(this.caches).get(key, () -> key);
+		}
+
+		@Override
+		public boolean hasInCache(String key) {
+			return CacheBeans.writtenIn(this.caches).get(key) != null;
 		}
 
 	}

@@ -1,12 +1,14 @@
 package io.clusterboot.benchmarks.replicas;
 
+import java.util.EnumSet;
+
 /**
  * A system that takes turns. The constants are the values of an option.
  */
 enum Contender {
 
-	clusterboot("Cluster Boot"), redis("Redis"), hazelcast("Hazelcast"), pekko("Pekko"), caffeine("plain cache"),
-	baseline("baseline");
+	clusterboot("Cluster Boot"), redis("Redis"), hazelcast("Hazelcast"), pekko("Pekko"), grpc("gRPC"),
+	caffeine("plain cache"), baseline("baseline");
 
 	private final String label;
 
@@ -20,13 +22,15 @@ enum Contender {
 
 	boolean takes(Measure measure) {
 		return switch (this) {
-			case clusterboot -> true;
-			case redis -> measure != Measure.entities && measure != Measure.messages && measure != Measure.hit;
+			case clusterboot, baseline -> true;
+			case redis -> EnumSet
+				.of(Measure.lock, Measure.locks, Measure.call, Measure.calls, Measure.entity, Measure.limit,
+						Measure.limits, Measure.busy)
+				.contains(measure) || EnumSet.range(Measure.event, Measure.nested900k).contains(measure);
 			case hazelcast -> measure == Measure.entity || measure == Measure.entities;
 			case pekko -> measure == Measure.call || measure == Measure.calls || measure == Measure.messages;
-			case caffeine -> measure == Measure.hit;
-			case baseline -> measure != Measure.limit && measure != Measure.limits && measure != Measure.busy
-					&& measure != Measure.hit;
+			case grpc -> EnumSet.range(Measure.call10k, Measure.stream).contains(measure);
+			case caffeine -> EnumSet.range(Measure.hit, Measure.evict).contains(measure);
 		};
 	}
 

@@ -47,9 +47,12 @@ final class Deployment implements AutoCloseable {
 		if (this.system == Contender.redis) {
 			startRedis();
 		}
+		if (this.system == Contender.grpc) {
+			GrpcBeans.createKeyStore(directory);
+		}
 		int first = switch (this.system) {
 			case clusterboot, baseline, redis, pekko -> Replica.FIRST;
-			case hazelcast -> Replica.HOST;
+			case hazelcast, grpc -> Replica.HOST;
 			case caffeine -> Replica.CALLER;
 		};
 		for (int number = first; number <= Replica.CALLER; number++) {
@@ -58,7 +61,8 @@ final class Deployment implements AutoCloseable {
 			javaOptions.forEach((option) -> command.add(option.replace("{name}", name)));
 			command.addAll(List.of("-cp", classPath, Replica.class.getName(), this.system.name(), "" + number,
 					directory.resolve(this.system + ".scoreboard").toString(), "--spring.application.name=replicas"));
-			command.addAll(properties(this.ports.get(number), Members.HOST + ":" + this.ports.get(first), number));
+			command.addAll(
+					properties(this.ports.get(number), Members.HOST + ":" + this.ports.get(first), number, directory));
 			ReportingProcess replica = new ReportingProcess(name,
 					new ProcessBuilder(command).redirectError(Redirect.INHERIT));
 			this.replicas.add(replica);
@@ -81,7 +85,7 @@ final class Deployment implements AutoCloseable {
 		}
 	}
 
-	private List<String> properties(int port, String seed, int number) {
+	private List<String> properties(int port, String seed, int number, Path directory) {
 		List<String> properties = new ArrayList<>(switch (this.system) {
 			case clusterboot, baseline -> List.of("--clusterboot.port=" + port, "--clusterboot.seed-nodes=" + seed,
 					"--clusterboot.roles=" + ((number == Replica.HOST) ? ClusterBootBeans.ROLE : "other"));
@@ -90,13 +94,15 @@ final class Deployment implements AutoCloseable {
 			case hazelcast -> List.of("--clusterboot.enabled=false", "--port=" + port, "--seed=" + seed);
 			case pekko -> List.of("--clusterboot.enabled=false", "--port=" + port,
 					"--seed-port=" + this.ports.get(Replica.FIRST), "--host-port=" + this.ports.get(Replica.HOST));
+			case grpc -> List.of("--clusterboot.enabled=false", "--port=" + this.ports.get(Replica.HOST),
+					"--keys=" + directory.resolve(GrpcBeans.KEY_STORE));
 			case caffeine -> List.of("--clusterboot.enabled=false");
 		});
 		properties.add(this.bare ? "--management.observations.enable.all=false"
 				: "--clusterboot.security.secret=" + this.secret);
-		if (this.system == Contender.clusterboot) {
+		if (this.system == Contender.clusterboot || this.system == Contender.baseline) {
 			properties.add("--clusterboot.bucket4j.enabled=true");
-			properties.add("--clusterboot.cache.names=" + CacheBeans.CACHE);
+			properties.add("--clusterboot.cache.names=" + CacheBeans.CACHE + "," + CacheBeans.WRITTEN);
 		}
 		return properties;
 	}

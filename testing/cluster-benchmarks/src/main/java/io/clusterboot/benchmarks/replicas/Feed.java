@@ -34,11 +34,12 @@ final class Feed {
 	 * last item. The sender sleeps after each burst, so that it does not disturb the
 	 * listeners, and the next burst finds the system idle.
 	 */
-	Figure time(Turn turn, int size, int pauseMillis, Consumer<Item> sender) throws InterruptedException {
+	Figure time(Turn turn, int size, int heatingSize, int pauseMillis, Consumer<Item> sender)
+			throws InterruptedException {
 		List<Long> times = new ArrayList<>();
 		long end = System.nanoTime() + turn.duration().toNanos();
 		do {
-			List<Item> burst = next(turn.heats() ? 100 : size);
+			List<Item> burst = next(turn.heats() ? heatingSize : size);
 			long start = System.nanoTime();
 			burst.forEach(sender);
 			Thread.sleep(turn.heats() ? 0 : pauseMillis);

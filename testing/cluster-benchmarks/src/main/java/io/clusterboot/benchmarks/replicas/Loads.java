@@ -9,18 +9,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
+
+import org.springframework.cache.Cache;
 import org.springframework.util.Assert;
 import org.springframework.util.function.ThrowingConsumer;
 
@@ -31,6 +36,8 @@ final class Loads {
 
 	/** The number of keys, entities and buckets. */
 	static final int KEYS = 1000;
+
+	private static final int STREAM_ELEMENTS = 100_000;
 
 	private static final int IN_FLIGHT = 64;
 
@@ -69,6 +76,28 @@ final class Loads {
 		});
 	}
 
+	/** Adds a call that sends bytes, and receives their number. */
+	void addUploads(ToIntFunction<byte[]> upload) {
+		Map.of(Measure.call10k, 10_000, Measure.call100k, 100_000, Measure.call900k, 900_000)
+			.forEach((measure, size) -> {
+				byte[] bytes = new byte[size];
+				ThreadLocalRandom.current().nextBytes(bytes);
+				this.loads.put(measure, (turn) -> Repetition.timeAlone(turn,
+						(thread) -> Assert.state(upload.applyAsInt(bytes) == size, "The bytes have not arrived")));
+			});
+	}
+
+	/**
+	 * Adds a stream of a number of items, which returns when it has passed each one on.
+	 */
+	void addStreams(BiConsumer<Integer, Consumer<Item>> stream) {
+		this.loads.put(Measure.stream, (turn) -> Repetition.timeAlone(turn, (thread) -> {
+			AtomicInteger received = new AtomicInteger();
+			stream.accept(STREAM_ELEMENTS, (item) -> check(item, received.getAndIncrement(), 0));
+			Assert.state(received.get() == STREAM_ELEMENTS, "A stream has ended early");
+		}));
+	}
+
 	/** Adds the calls of an entity that answers with the count of its calls. */
 	void addEntities(IntFunction<Item> count, IntFunction<CompletionStage<Item>> countAsync) {
 		this.loads.put(Measure.entity, (turn) -> Repetition.time(turn, (thread) -> {
@@ -79,12 +108,21 @@ final class Loads {
 		this.loads.put(Measure.entities, (turn) -> inFlight(turn.duration(), countAsync));
 	}
 
-	/** Adds the usual way to publish an event, and the fastest way to publish many. */
-	void addEvents(Consumer<Item> publish, Consumer<List<Item>> publishAll) {
+	/**
+	 * Adds the usual way to publish an event, the fastest way to publish many, and the
+	 * way for a large one.
+	 */
+	void addEvents(Consumer<Item> publish, Consumer<List<Item>> publishAll, Consumer<Order> publishLarge) {
 		Feed feed = new Feed(this.scoreboard, List.of(Replica.FIRST, Replica.HOST));
-		this.loads.put(Measure.event, (turn) -> feed.time(turn, 1, 3, publish));
-		this.loads.put(Measure.burst, (turn) -> feed.time(turn, 10, 8, publish));
+		this.loads.put(Measure.event, (turn) -> feed.time(turn, 1, 100, 3, publish));
+		this.loads.put(Measure.burst, (turn) -> feed.time(turn, 10, 100, 8, publish));
 		this.loads.put(Measure.events, (turn) -> feed.rate(turn.duration(), publishAll));
+		Map.of(Measure.nested10k, 10_000, Measure.nested100k, 100_000, Measure.nested900k, 900_000)
+			.forEach((measure, bytes) -> {
+				List<Order.Line> lines = Order.lines(bytes);
+				this.loads.put(measure,
+						(turn) -> feed.time(turn, 1, 1, 3, (item) -> publishLarge.accept(new Order(item, lines))));
+			});
 	}
 
 	/** Adds one-way messages to the host. */
@@ -126,6 +164,19 @@ final class Loads {
 			Assert.state(!turn.counts() || misses.getAsLong() - before <= KEYS, "A cache does not keep its entries");
 			return new Figure(Math.round(passes.value() / (double) KEYS), passes.operations() * KEYS);
 		});
+	}
+
+	/**
+	 * Adds bursts of changes to a cache.
+	 * @param whole runs a burst, and returns when it has reached the other replicas
+	 */
+	void addWrites(Cache cache, Consumer<Runnable> whole) {
+		List<String> keys = IntStream.range(0, KEYS).mapToObj((key) -> "written-" + key).toList();
+		Map.<Measure, Consumer<String>>of(Measure.put, (key) -> cache.put(key, key), Measure.evict, cache::evict)
+			.forEach((measure, change) -> this.loads.put(measure, (turn) -> {
+				Figure bursts = Repetition.timeAlone(turn, (thread) -> whole.accept(() -> keys.forEach(change)));
+				return new Figure(Math.round(bursts.value() / (double) KEYS), bursts.operations() * KEYS);
+			}));
 	}
 
 	private void add(Measure time, Measure rate, IntConsumer operation) {

@@ -11,9 +11,16 @@ enum Measure {
 
 	call("exchange call, µs"), calls("exchange calls with 16 threads, per second"),
 
+	call10k("call with 10 KB, µs"), call100k("call with 100 KB, µs"), call900k("call with 900 KB, µs"),
+
+	stream("stream of 100,000 elements, µs"),
+
 	entity("entity call, µs"), entities("entity calls with 64 in flight, per second"),
 
 	event("one event, µs"), burst("last of ten events, µs"), events("events, per second"),
+
+	nested10k("nested event of 10 KB, µs"), nested100k("nested event of 100 KB, µs"),
+	nested900k("nested event of 900 KB, µs"),
 
 	messages("one-way messages, per second"),
 
@@ -21,7 +28,7 @@ enum Measure {
 
 	busy("one busy rate limit with 16 threads, per second"),
 
-	hit("cache hit, ns");
+	hit("cache hit, ns"), put("cache put in a burst, ns"), evict("cache eviction in a burst, ns");
 
 	private final String label;
 

@@ -1,5 +1,6 @@
 package io.clusterboot.benchmarks.replicas;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.codec.StringCodec;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -37,6 +39,8 @@ class RedisBeans {
 
 	private static final String CHANNEL = "items";
 
+	private static final String ORDERS = "orders";
+
 	private static final Duration EXPIRY = Duration.ofSeconds(30);
 
 	private static final RedisScript<Boolean> RELEASE = RedisScript.of(
@@ -44,6 +48,8 @@ class RedisBeans {
 			Boolean.class);
 
 	private final RedisSerializer<Item> json = new JacksonJsonRedisSerializer<>(Item.class);
+
+	private final RedisSerializer<Order> orders = new JacksonJsonRedisSerializer<>(Order.class);
 
 	@Bean
 	ApplicationRunner operations(Loads loads, StringRedisTemplate strings, LettuceConnectionFactory connections) {
@@ -56,7 +62,9 @@ class RedisBeans {
 		for (Measure measure : List.of(Measure.call, Measure.entity)) {
 			loads.addCalls(measure, (key) -> Objects.requireNonNull(items.opsForValue().get("item-" + key)));
 		}
-		loads.addEvents((event) -> items.convertAndSend(CHANNEL, event), (batch) -> pipeline(items, batch));
+		loads.addEvents((event) -> items.convertAndSend(CHANNEL, event), (batch) -> pipeline(items, batch),
+				(order) -> items.execute((RedisCallback<@Nullable Long>) (connection) -> connection
+					.publish(ORDERS.getBytes(StandardCharsets.UTF_8), this.orders.serialize(order))));
 		loads.addLimits(buckets((RedisClient) connections.getRequiredNativeClient()), () -> "busy");
 		return (arguments) -> IntStream.range(0, Loads.KEYS)
 			.forEach((key) -> items.opsForValue().set("item-" + key, new Item(key, 0, Replica.HOST)));
@@ -74,6 +82,10 @@ class RedisBeans {
 					(message, pattern) -> replica
 						.onEvent(Objects.requireNonNull(this.json.deserialize(message.getBody()))),
 					ChannelTopic.of(CHANNEL));
+			container.addMessageListener(
+					(message, pattern) -> replica
+						.onEvent(Objects.requireNonNull(this.orders.deserialize(message.getBody())).item()),
+					ChannelTopic.of(ORDERS));
 		}
 		return container;
 	}

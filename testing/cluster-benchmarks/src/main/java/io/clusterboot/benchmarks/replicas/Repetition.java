@@ -28,6 +28,11 @@ final class Repetition {
 		return new Figure(times.getValueAtPercentile(50), times.getTotalCount());
 	}
 
+	/** Measures the median time of an operation that is long enough to heat itself. */
+	static Figure timeAlone(Turn turn, IntConsumer operation) throws Exception {
+		return time(new Turn(turn.measure(), 0, turn.duration()), operation);
+	}
+
 	/** Measures the rate of many threads. */
 	static Figure rate(Turn turn, IntConsumer operation) throws Exception {
 		long start = System.nanoTime();

@@ -6,8 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 import io.clusterboot.benchmarks.local.Members;
-import org.springframework.context.support.GenericApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.context.support.GenericApplicationContext;
 
 /**
  * A Spring Boot application in a process of its own. It answers each {@link Turn} on its
@@ -42,6 +43,7 @@ record Replica(int number, Scoreboard scoreboard) {
 			case redis -> RedisBeans.class;
 			case hazelcast -> HazelcastBeans.class;
 			case pekko -> PekkoBeans.class;
+			case grpc -> GrpcBeans.class;
 			case caffeine -> CacheBeans.class;
 		};
 		Loads loads = new Loads(replica.scoreboard());
