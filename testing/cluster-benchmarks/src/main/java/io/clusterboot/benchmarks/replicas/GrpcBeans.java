@@ -30,7 +30,9 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.TlsServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
@@ -175,7 +177,14 @@ class GrpcBeans {
 
 	}
 
-	private record Receiver(Consumer<Item> receiver, CompletableFuture<Boolean> end) implements StreamObserver<Item> {
+	private record Receiver(Consumer<Item> receiver,
+			CompletableFuture<Boolean> end) implements ClientResponseObserver<Integer, Item> {
+
+		/** Otherwise each element would wait for a request from another thread. */
+		@Override
+		public void beforeStart(ClientCallStreamObserver<Integer> call) {
+			call.disableAutoRequestWithInitial(Integer.MAX_VALUE);
+		}
 
 		@Override
 		public void onNext(Item item) {
