@@ -112,10 +112,15 @@ public final class DefaultClusterTopics implements ClusterTopics, AutoCloseable 
 
 	/**
 	 * Opens a topic of the library, whose listeners receive only the messages of other
-	 * members.
+	 * members. It carries what the application publishes, so it is observed.
 	 */
 	public <T> DefaultTopic<T> toOthers(String name, TopicFormat<T> format) {
 		return open(name, format, false, this.observer.get());
+	}
+
+	/** Like {@link #toOthers}, for the library's own traffic, which is not observed. */
+	public <T> DefaultTopic<T> internal(String name, TopicFormat<T> format) {
+		return open(name, format, false, null);
 	}
 
 	private synchronized <T> DefaultTopic<T> open(String name, TopicFormat<T> format, boolean own,

@@ -287,7 +287,7 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 		this.lateWrites = ClusterRuntime.of(cluster).map(ClusterRuntime::lateWrites);
 		this.lateWrites.ifPresent((writes) -> writes.onFirstNotice(this::clearAll));
 		split.detectWithin(this.maxStaleness);
-		DefaultTopic<CacheMessage> topic = topics.toOthers(TOPIC, CacheMessage.FORMAT);
+		DefaultTopic<CacheMessage> topic = topics.internal(TOPIC, CacheMessage.FORMAT);
 		synchronized (this.changedBeforeConnecting) {
 			this.topic = topic;
 		}

@@ -55,7 +55,7 @@ public final class LoginSockets {
 	private LoginSockets(@Nullable Checks checks, DefaultClusterTopics topics, ApplicationContext context) {
 		this.checks = checks;
 		// One topic for all applications, as they may share their sessions.
-		this.topic = topics.toOthers("clusterboot.logouts", topics.formatOf(List.of(String.class)));
+		this.topic = topics.internal("clusterboot.logouts", topics.formatOf(List.of(String.class)));
 		Executor threads = context.getBean(MessageThreads.class).executor();
 		this.closings = new BoundedExecutor(threads, 16);
 		this.chores = new BoundedExecutor(threads, 1);

@@ -84,7 +84,7 @@ public final class UserRegistryPostProcessor implements BeanPostProcessor {
 			return;
 		}
 		SessionExchange exchange = new SessionExchange(this.used.local, ClusterHolder.clusterIn(context),
-				topics.toOthers(BrokerBridge.topicName("clusterboot.users.", context),
+				topics.internal(BrokerBridge.topicName("clusterboot.users.", context),
 						topics.formatOf(List.of(byte[].class))),
 				maxPayloadBytes, context.getBean(MessageThreads.class).executor());
 		this.used.exchange = exchange;
