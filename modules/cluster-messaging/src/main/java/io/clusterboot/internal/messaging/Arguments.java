@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * The arguments of a call: a payload of several values that are encoded separately.
  *
- * @param values up to 255 encoded values; null for a null argument
+ * @param values up to 4,096 encoded values; null for a null argument
  */
 @MessageName("arguments")
 public record Arguments(List<byte @Nullable []> values) {
 
 	/** The maximum number of values. */
-	static final int MAX_ARGUMENTS = 255;
+	public static final int MAX_VALUES = 4096;
 
 	/**
 	 * Checks the number of values.
-	 * @throws IllegalArgumentException if there are more than 255
+	 * @throws IllegalArgumentException if there are too many
 	 */
 	public Arguments {
-		if (values.size() > MAX_ARGUMENTS) {
-			throw new IllegalArgumentException("More than " + MAX_ARGUMENTS + " arguments");
+		if (values.size() > MAX_VALUES) {
+			throw new IllegalArgumentException("More than " + MAX_VALUES + " arguments");
 		}
 		values = Collections.unmodifiableList(new ArrayList<>(values));
 	}

@@ -63,8 +63,8 @@ final class ArgumentsCodec implements MessageCodec {
 					in.skipField(tag);
 					continue;
 				}
-				if (arguments.size() == Arguments.MAX_ARGUMENTS) {
-					throw new IllegalArgumentException("More than " + Arguments.MAX_ARGUMENTS + " arguments");
+				if (arguments.size() == Arguments.MAX_VALUES) {
+					throw new IllegalArgumentException("More than " + Arguments.MAX_VALUES + " arguments");
 				}
 				int limit = in.pushLimit(in.readRawVarint32());
 				arguments.add(argument(in));

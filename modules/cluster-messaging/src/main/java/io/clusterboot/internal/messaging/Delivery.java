@@ -80,7 +80,7 @@ record Delivery(Handlers handlers, NodeId sender, Envelope message, HandlerRegis
 			}
 			stage.whenComplete((value, failure) -> {
 				if (failure != null) {
-					onFailure(failure, trace);
+					onFailure(failure, (returned instanceof AdmittedAnswer admitted) ? admitted.traceOr(trace) : trace);
 				}
 				else {
 					reply(value, trace);

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
+import io.clusterboot.internal.messaging.FollowUp;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessageHandler;
 import io.clusterboot.messaging.MessageObserver;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@link MessageObserver} that creates an {@link Observation} for each message and
- * propagates the trace in its headers.
+ * propagates the trace in its headers. A stream counts as one message, and as a second
+ * one if it fails.
  */
 public class MicrometerMessageObserver implements MessageObserver {
 
@@ -49,6 +51,10 @@ public class MicrometerMessageObserver implements MessageObserver {
 
 	@Override
 	public Sending sending(OutgoingMessage message) {
+		return FollowUp.isMarked(message.headers()) ? new FollowUpSending(message) : observe(message);
+	}
+
+	private Sending observe(OutgoingMessage message) {
 		ClusterSendContext context = new SortedKeyValues.SendContext(message);
 		Observation observation = message.ask()
 				? ClusterMessageObservation.ASK.start(this.sendConvention, DEFAULT_ASK_CONVENTION, () -> context,
@@ -60,6 +66,9 @@ public class MicrometerMessageObserver implements MessageObserver {
 
 	@Override
 	public @Nullable Object handling(IncomingMessage message, MessageHandler handler) throws Exception {
+		if (FollowUp.isMarked(message.headers())) {
+			return handler.handle(message);
+		}
 		Observation observation = ClusterMessageObservation.HANDLE.start(this.handleConvention,
 				DEFAULT_HANDLE_CONVENTION, () -> new SortedKeyValues.HandleContext(message), this.registry);
 		Object result;
@@ -99,6 +108,31 @@ public class MicrometerMessageObserver implements MessageObserver {
 		public <T> T call(Supplier<T> work) {
 			try (Observation.Scope scope = this.observation.openScope()) {
 				return work.get();
+			}
+		}
+
+	}
+
+	/** Records only a failure, in the trace of the call. */
+	private final class FollowUpSending implements Sending {
+
+		private final OutgoingMessage message;
+
+		private final Trace trace = currentTrace();
+
+		FollowUpSending(OutgoingMessage message) {
+			this.message = message;
+		}
+
+		@Override
+		public Map<String, String> headers() {
+			return this.message.headers();
+		}
+
+		@Override
+		public void ended(@Nullable RuntimeException failure) {
+			if (failure != null) {
+				this.trace.run(() -> observe(this.message).ended(failure));
 			}
 		}
 

@@ -6,6 +6,7 @@ import java.util.concurrent.RejectedExecutionException;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.messaging.FollowUp;
 import io.clusterboot.internal.messaging.OptionalMessage;
 import io.clusterboot.messaging.MessageObserver.Trace;
 import io.clusterboot.messaging.MessageSender;
@@ -34,7 +35,7 @@ record BackgroundSender(MessageSender messenger, String handler, Executor execut
 
 	private void send(NodeId member, String number, Map<String, String> headers) {
 		try {
-			this.messenger.tell(member, this.handler, number, OptionalMessage.mark(headers));
+			this.messenger.tell(member, this.handler, number, OptionalMessage.mark(FollowUp.mark(headers)));
 		}
 		catch (UndeliveredException ex) {
 			onLost(member, ex);

@@ -139,7 +139,7 @@ public final class ClusterServiceExporter implements SmartInitializingSingleton,
 				}
 				Object returned = invocation.invoke(arguments);
 				return (returned != null) ? stream.toFlux(returned) : null;
-			}, message, service::encodeValue);
+			}, message, this.messenger.currentTrace(), service::encodeValue);
 		}, Arguments.class, String.class);
 	}
 

@@ -12,13 +12,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.internal.messaging.FollowUp;
+import io.clusterboot.internal.spring.messaging.FluxPage.Source;
+import io.clusterboot.internal.spring.messaging.FluxServer.Request;
 import io.clusterboot.messaging.MessageObserver.Trace;
 import io.clusterboot.messaging.MessageSender;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
-import io.clusterboot.internal.spring.messaging.FluxPage.Source;
-import io.clusterboot.internal.spring.messaging.FluxServer.Request;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -124,12 +125,12 @@ final class FluxClient {
 				FluxServer.WAIT_MILLIS_HEADER, String.valueOf(wait.toMillis()), FluxServer.DEMAND_HEADER,
 				String.valueOf(demand), FluxServer.SPARE_BYTES_HEADER, String.valueOf(READ_AHEAD.allowance()));
 		return page(() -> this.messenger.ask(source.member(), this.background.handler(),
-				String.valueOf(source.number()), headers, Arguments.class, this.timeout))
+				String.valueOf(source.number()), FollowUp.mark(headers), Arguments.class, this.timeout))
 			.flatMapMany((page) -> (demand == 0 && page.elements().isEmpty()) ? awaitDemand(end) : emit(page));
 	}
 
 	private static Flux<byte[]> emit(FluxPage page) {
-		long bytes = page.elements().stream().mapToLong((element) -> element.length).sum();
+		long bytes = page.elements().stream().mapToLong(FluxPage::sizeOf).sum();
 		return Flux.fromIterable(page.elements())
 			.doFirst(() -> READ_AHEAD.add(bytes))
 			.doFinally((signal) -> READ_AHEAD.add(-bytes));

@@ -18,6 +18,14 @@ import org.jspecify.annotations.Nullable;
  */
 record FluxPage(@Nullable Source source, List<byte[]> elements) {
 
+	/** What an element needs beyond its content, in the heap or in a page. */
+	private static final int OVERHEAD_BYTES = 24;
+
+	/** Returns the bytes that an element counts for. */
+	static int sizeOf(byte[] element) {
+		return element.length + OVERHEAD_BYTES;
+	}
+
 	/** Encodes the page as a message. */
 	Arguments encode() {
 		List<byte @Nullable []> values = new ArrayList<>();

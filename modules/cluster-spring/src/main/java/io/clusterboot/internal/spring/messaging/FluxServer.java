@@ -20,11 +20,13 @@ import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.messaging.AdmittedAnswer;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.messaging.NotHandledException;
 import io.clusterboot.internal.spring.messaging.FluxPage.Source;
 import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.MessageObserver.Trace;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +52,10 @@ public final class FluxServer implements AutoCloseable {
 	/** How long the client waits for elements before it receives an empty page. */
 	static final String WAIT_MILLIS_HEADER = "wait-millis";
 
-	/** The number of elements that the subscriber waits for. Without it, any number. */
+	/**
+	 * The number of elements that the subscriber waits for. Nodes of 0.1.0-M5 state none,
+	 * and can read only small pages.
+	 */
 	static final String DEMAND_HEADER = "demand";
 
 	/** The bytes that the client accepts beyond that demand. */
@@ -116,10 +121,11 @@ public final class FluxServer implements AutoCloseable {
 	 * @param service returns a {@link Flux}, or null. A bean that calls this method must
 	 * load without Reactor
 	 * @param message the call
+	 * @param trace the trace of the call, in which a failure of the flux is logged
 	 * @param encoder encodes an element
 	 */
-	public Arguments open(Callable<@Nullable Object> service, IncomingMessage message, Function<Object, byte[]> encoder)
-			throws Exception {
+	public Arguments open(Callable<@Nullable Object> service, IncomingMessage message, Trace trace,
+			Function<Object, byte[]> encoder) throws Exception {
 		onCall();
 		Flux<?> flux;
 		try {
@@ -133,7 +139,7 @@ public final class FluxServer implements AutoCloseable {
 		Source source = new Source(this.cluster.self(), number);
 		OpenFlux opened = new OpenFlux(flux, source, encoder, this.pageBytes, this.readAhead,
 				this.producers.createWorker(), new Owner(number));
-		this.open.put(number, new Entry(message.sender(), message.handler(), opened));
+		this.open.put(number, new Entry(message.sender(), message.handler(), trace, opened));
 		opened.start();
 		return new FluxPage(source, List.of()).encode();
 	}
@@ -183,8 +189,10 @@ public final class FluxServer implements AutoCloseable {
 		}
 		OpenFlux opened = entry.flux();
 		return switch (Request.valueOf(String.valueOf(message.headers().get(REQUEST_HEADER)))) {
-			case NEXT -> opened.next(number(message, DEMAND_HEADER), number(message, SPARE_BYTES_HEADER),
-					number(message, WAIT_MILLIS_HEADER));
+			case NEXT ->
+				opened.next(new AdmittedAnswer(entry.trace()), number(message, DEMAND_HEADER, OpenFlux.USUAL_ELEMENTS),
+						number(message, SPARE_BYTES_HEADER, Long.MAX_VALUE),
+						number(message, WAIT_MILLIS_HEADER, Long.MAX_VALUE));
 			case RENEW -> {
 				opened.renew();
 				yield null;
@@ -196,9 +204,9 @@ public final class FluxServer implements AutoCloseable {
 		};
 	}
 
-	private static long number(IncomingMessage message, String header) {
+	private static long number(IncomingMessage message, String header, long absent) {
 		String value = message.headers().get(header);
-		return (value != null) ? Long.parseLong(value) : Long.MAX_VALUE;
+		return (value != null) ? Long.parseLong(value) : absent;
 	}
 
 	/** Cancels each flux that a handler has opened. */
@@ -257,7 +265,7 @@ public final class FluxServer implements AutoCloseable {
 
 	}
 
-	private record Entry(NodeId client, String handler, OpenFlux flux) {
+	private record Entry(NodeId client, String handler, Trace trace, OpenFlux flux) {
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import io.clusterboot.internal.messaging.AdmittedAnswer;
+import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.spring.messaging.FluxPage.Source;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
@@ -28,8 +29,11 @@ import reactor.core.scheduler.Schedulers;
  */
 final class OpenFlux extends BaseSubscriber<Object> {
 
-	/** The most elements in a page, and the most that the service produces in advance. */
-	private static final int PAGE_ELEMENTS = 64;
+	/** How many elements the service produces in advance, unless more are demanded. */
+	static final int USUAL_ELEMENTS = 64;
+
+	/** The most elements in a page, whose first value is its source. */
+	private static final int PAGE_ELEMENTS = Arguments.MAX_VALUES - 1;
 
 	/** How many more requests may be open after each small element in a row. */
 	private static final int GROWTH = 8;
@@ -67,6 +71,9 @@ final class OpenFlux extends BaseSubscriber<Object> {
 	/** The most requests that may be open. */
 	private int window = 1;
 
+	/** The most elements that may wait. It follows the demand of the last request. */
+	private long capacity = USUAL_ELEMENTS;
+
 	/** The thread that is inside a request to the source. */
 	private volatile @Nullable Thread requesting;
 
@@ -101,13 +108,13 @@ final class OpenFlux extends BaseSubscriber<Object> {
 	/**
 	 * Returns the next page as soon as there is an element, or after the wait. The answer
 	 * is null if the flux was cancelled.
+	 * @param page is completed with the page, and returned
 	 * @param demand the number of elements that the subscriber waits for
 	 * @param spareBytes how much the client accepts beyond these
 	 */
-	AdmittedAnswer next(long demand, long spareBytes, long waitMillis) {
+	AdmittedAnswer next(AdmittedAnswer page, long demand, long spareBytes, long waitMillis) {
 		// A client has one request at a time. Another one ends the previous one.
 		answer();
-		AdmittedAnswer page = new AdmittedAnswer();
 		boolean waits;
 		synchronized (this) {
 			if (this.state == State.STOPPED) {
@@ -115,6 +122,7 @@ final class OpenFlux extends BaseSubscriber<Object> {
 				return page;
 			}
 			this.request = new PageRequest(page, demand, spareBytes);
+			this.capacity = Math.max(USUAL_ELEMENTS, Math.min(demand, PAGE_ELEMENTS));
 			waits = this.elements.isEmpty() && !this.ended;
 			if (waits) {
 				startTimer(this::answer, Math.min(waitMillis, FluxServer.LEASE.toMillis()));
@@ -194,7 +202,7 @@ final class OpenFlux extends BaseSubscriber<Object> {
 		long size = Math.max(1, this.lastBytes);
 		long inPage = (this.pageBytes - this.bytes + size - 1) / size;
 		long inMemory = (this.readAhead.allowance() - this.bytes) / size;
-		long open = Math.min(Math.min(this.window, PAGE_ELEMENTS - this.elements.size()), Math.min(inPage, inMemory));
+		long open = Math.min(Math.min(this.window, this.capacity - this.elements.size()), Math.min(inPage, inMemory));
 		return Math.max(0, open - this.requested);
 	}
 
@@ -216,17 +224,18 @@ final class OpenFlux extends BaseSubscriber<Object> {
 	@SuppressWarnings("ReferenceEquality")
 	protected void hookOnNext(Object element) {
 		byte[] encoded = this.encoder.apply(element);
+		int size = FluxPage.sizeOf(encoded);
 		synchronized (this) {
 			if (!isRunning()) {
 				return;
 			}
-			boolean grows = encoded.length <= ReadAhead.MIN_BYTES && this.requesting != Thread.currentThread();
-			this.window = grows ? Math.min(PAGE_ELEMENTS, this.window + GROWTH) : 1;
+			boolean grows = size <= ReadAhead.MIN_BYTES && this.requesting != Thread.currentThread();
+			this.window = grows ? Math.min(USUAL_ELEMENTS, this.window + GROWTH) : 1;
 			this.requested--;
-			this.reserved = (encoded.length > ReadAhead.MIN_BYTES) ? 0 : Math.max(0, this.reserved - 1);
+			this.reserved = (size > ReadAhead.MIN_BYTES) ? 0 : Math.max(0, this.reserved - 1);
 			this.elements.add(encoded);
-			this.lastBytes = encoded.length;
-			this.bytes += encoded.length;
+			this.lastBytes = size;
+			this.bytes += size;
 			count();
 		}
 		answer();
@@ -303,12 +312,12 @@ final class OpenFlux extends BaseSubscriber<Object> {
 		long demand = request.demand();
 		List<byte[]> taken = new ArrayList<>();
 		int size = 0;
-		while (!this.elements.isEmpty()) {
+		while (!this.elements.isEmpty() && taken.size() < this.capacity) {
 			long limit = (taken.size() < demand) ? this.pageBytes : Math.min(request.spareBytes(), this.pageBytes);
-			if (size + this.elements.element().length > limit && (!taken.isEmpty() || demand == 0)) {
+			if (size + FluxPage.sizeOf(this.elements.element()) > limit && (!taken.isEmpty() || demand == 0)) {
 				break;
 			}
-			size += this.elements.element().length;
+			size += FluxPage.sizeOf(this.elements.element());
 			taken.add(this.elements.remove());
 		}
 		this.bytes -= size;

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.spring.messaging;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -7,7 +8,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.MessageObserver.Trace;
 import io.clusterboot.spring.FakeCluster;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
@@ -16,7 +19,7 @@ import reactor.core.publisher.Sinks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests streams whose elements are much larger than those before.
+ * Tests the size of pages, and streams whose elements are much larger than those before.
  */
 class FluxServerTests {
 
@@ -25,6 +28,37 @@ class FluxServerTests {
 	private final ReadAhead readAhead = new ReadAhead(1_000_000, 2_000_000);
 
 	private final FluxServer server = new FluxServer(new FakeCluster(), 100_000, this.readAhead, Runnable::run);
+
+	@Test
+	void aPageGrowsWithTheDemand() throws Exception {
+		open(Flux.range(0, 10_000).map((i) -> new byte[1]));
+		assertThat(page(Map.of(FluxServer.DEMAND_HEADER, "1000"))).hasSize(64);
+		assertThat(page(Map.of(FluxServer.DEMAND_HEADER, "1000"))).hasSize(1000);
+		assertThat(page(Map.of(FluxServer.DEMAND_HEADER, "1"))).hasSize(64);
+		this.server.close();
+	}
+
+	@Test
+	void aPageOfEmptyElementsFitsItsBytes() throws Exception {
+		FluxServer small = new FluxServer(new FakeCluster(), 512, this.readAhead, Runnable::run);
+		small.open(() -> Flux.just(new byte[0]).repeat(), message("", Map.of()), Trace.NONE, byte[].class::cast);
+		for (int i = 0; i < 3; i++) {
+			Object page = ((CompletableFuture<?>) small
+				.handle(message("1", Map.of(FluxServer.REQUEST_HEADER, "NEXT", FluxServer.DEMAND_HEADER, "5000"))))
+				.join();
+			assertThat(((Arguments) page).values()).hasSizeBetween(2, 512 / 4);
+		}
+		small.close();
+	}
+
+	/** A node of 0.1.0-M5 refuses more than 255 values. */
+	@Test
+	void aClientThatStatesNoDemandGetsSmallPages() throws Exception {
+		open(Flux.range(0, 10_000).map((i) -> new byte[1]));
+		assertThat(page(Map.of())).hasSize(64);
+		assertThat(page(Map.of())).hasSize(64);
+		this.server.close();
+	}
 
 	@Test
 	void atTheCeilingTheStreamsThatHoldTheMostFail() throws Exception {
@@ -52,12 +86,19 @@ class FluxServerTests {
 	}
 
 	private void open(Flux<byte[]> flux) throws Exception {
-		this.server.open(() -> flux, message("", Map.of()), byte[].class::cast);
+		this.server.open(() -> flux, message("", Map.of()), Trace.NONE, byte[].class::cast);
 	}
 
 	private CompletableFuture<?> next(int stream) {
 		return (CompletableFuture<?>) this.server
 			.handle(message(String.valueOf(stream), Map.of(FluxServer.REQUEST_HEADER, "NEXT")));
+	}
+
+	private List<byte[]> page(Map<String, String> demand) {
+		Map<String, String> headers = new HashMap<>(demand);
+		headers.put(FluxServer.REQUEST_HEADER, "NEXT");
+		Object page = ((CompletableFuture<?>) this.server.handle(message("1", headers))).join();
+		return FluxPage.decode((Arguments) page).elements();
 	}
 
 	private static IncomingMessage message(String payload, Map<String, String> headers) {

@@ -20,6 +20,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.spring.messaging.FluxServer;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.MessageObserver.Trace;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.ClusterExchange;
@@ -254,7 +255,7 @@ class FluxTests {
 				server.open(() -> Mono.fromCallable(() -> {
 					producing.countDown();
 					return producing.await(1, TimeUnit.MINUTES);
-				}).flux(), request("", Map.of()), (element) -> new byte[0]);
+				}).flux(), request("", Map.of()), Trace.NONE, (element) -> new byte[0]);
 			}
 			TwoNodes.await("all produce", () -> producing.getCount() == 0);
 		}
@@ -271,7 +272,7 @@ class FluxTests {
 			server.open(() -> Mono.fromCallable(() -> {
 				producers.add(Thread.currentThread());
 				return new CountDownLatch(1).await(2, TimeUnit.MINUTES);
-			}).onErrorComplete().flux().hide(), request("", Map.of()), (element) -> new byte[0]);
+			}).onErrorComplete().flux().hide(), request("", Map.of()), Trace.NONE, (element) -> new byte[0]);
 			TwoNodes.await("it produces", () -> !producers.isEmpty());
 		}
 		TwoNodes.await("its thread ends", () -> !producers.element().isAlive());
@@ -288,7 +289,7 @@ class FluxTests {
 					() -> Flux.never()
 						.doOnRequest(requested::complete)
 						.doOnCancel(() -> cancelling.complete(Thread.currentThread())),
-					request("", Map.of()), (element) -> new byte[0]);
+					request("", Map.of()), Trace.NONE, (element) -> new byte[0]);
 			assertThat(requested).succeedsWithin(TIMEOUT);
 			cluster.emit(new MembershipEndedEvent(cluster.state()));
 			assertThat(cancelling).succeedsWithin(TIMEOUT).isNotSameAs(Thread.currentThread());
@@ -300,7 +301,7 @@ class FluxTests {
 		VirtualTimeScheduler time = VirtualTimeScheduler.getOrSet();
 		try (FluxServer server = new FluxServer(new FakeCluster(), MessagingSettings.DEFAULT, Runnable::run)) {
 			AtomicInteger cancelled = new AtomicInteger();
-			server.open(() -> Flux.never().doOnCancel(cancelled::incrementAndGet), request("", Map.of()),
+			server.open(() -> Flux.never().doOnCancel(cancelled::incrementAndGet), request("", Map.of()), Trace.NONE,
 					(element) -> new byte[0]);
 			Duration mostOfTheLease = FluxServer.LEASE.multipliedBy(9).dividedBy(10);
 			time.advanceTimeBy(mostOfTheLease);

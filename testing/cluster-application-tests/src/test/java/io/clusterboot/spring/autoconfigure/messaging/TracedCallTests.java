@@ -177,14 +177,26 @@ class TracedCallTests {
 	}
 
 	@Test
-	void allPagesOfAStreamAndItsCancellationAreInTheTraceOfItsSubscriber() {
+	void aStreamIsObservedOnceWithAllItsPagesAndItsCancellation() {
 		traced(TwoNodes.runner()).withUserConfiguration(Counter.class).run((context) -> {
 			Flux<Integer> numbers = context.getBean(Numbers.class).all();
-			assertThat(inTrace(() -> numbers.take(200).count().map(String::valueOf).toFuture()))
+			assertThat(inTrace(() -> numbers.limitRate(10).take(200).count().map(String::valueOf).toFuture()))
 				.succeedsWithin(TIMEOUT);
-			TwoNodes.await("it is cancelled",
-					() -> this.spans.stream().filter((span) -> span.kind() == Span.Kind.PRODUCER).count() == 1);
-			assertThat(this.spans).hasSizeGreaterThan(4).extracting(MutableSpan::traceId).containsOnly(this.traceId);
+			assertThat(context.getBean(Counter.class).cancelled).succeedsWithin(TIMEOUT);
+		});
+		assertThat(this.spans).extracting(MutableSpan::traceId).containsOnly(this.traceId);
+		assertThat(this.spans).extracting(MutableSpan::kind)
+			.containsExactlyInAnyOrder(null, Span.Kind.CLIENT, Span.Kind.CONSUMER);
+	}
+
+	@Test
+	void theFailureOfAStreamIsObservedAndLoggedInTheTraceOfItsSubscriber() {
+		traced(TwoNodes.runner()).withUserConfiguration(Counter.class).run((context) -> {
+			Flux<Integer> numbers = context.getBean(Numbers.class).failing();
+			assertFailureIsLoggedInTrace(() -> numbers.count().map(String::valueOf).toFuture());
+			assertThat(this.spans).filteredOn((span) -> span.error() != null)
+				.extracting(MutableSpan::traceId)
+				.containsExactly(this.traceId);
 		});
 	}
 
@@ -257,14 +269,23 @@ class TracedCallTests {
 
 		Flux<Integer> all();
 
+		Flux<Integer> failing();
+
 	}
 
 	@ImportClusterServices(Numbers.class)
 	static class Counter implements Numbers {
 
+		private final CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
+
 		@Override
 		public Flux<Integer> all() {
-			return Flux.range(0, 1000);
+			return Flux.range(0, 1000).doOnCancel(() -> this.cancelled.complete(true));
+		}
+
+		@Override
+		public Flux<Integer> failing() {
+			return Flux.range(0, 1000).concatWith(Flux.error(new IllegalStateException("Jammed")));
 		}
 
 	}
