@@ -1,17 +1,14 @@
 package io.clusterboot.internal.spring.messaging;
 
 import java.lang.reflect.Type;
-import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.ConcurrentModificationException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.messaging.Differences.Difference;
@@ -19,23 +16,17 @@ import io.clusterboot.messaging.MessageCodec;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.exc.InvalidDefinitionException;
-import tools.jackson.databind.json.JsonMapper;
-
-import org.springframework.core.NativeDetector;
-import org.springframework.util.ClassUtils;
 
 /**
  * The view of a {@link JsonCodec} that refuses a payload that would arrive changed. It
  * reads the JSON back, and compares. Another thread may change the payload between the
- * two steps, so only a difference that each attempt finds again counts.
+ * two steps, so only a difference that each attempt finds again counts. Of the
+ * {@link PlainTypes}, it checks only the first value of each record.
  */
 final class CheckedJson implements MessageCodec {
 
 	/** A value that flips at random repeats a difference once in four attempts. */
 	private static final int ATTEMPTS = 16;
-
-	private static final Set<Class<?>> PLAIN_VALUES = Set.of(String.class, Long.class, Integer.class, Short.class,
-			Byte.class, Boolean.class, Double.class, Float.class, BigDecimal.class, UUID.class);
 
 	private static final String REMEDY = ". Declare the exact type of the field, with an accessor and a format that "
 			+ "keeps its value, or mark it as transient or with @JsonIgnore";
@@ -44,11 +35,17 @@ final class CheckedJson implements MessageCodec {
 
 	private final Map<Class<?>, Differences.Fields> fields = new ConcurrentHashMap<>();
 
-	/** Has the types of which one value has arrived, and whether that proves all. */
-	private final Map<Type, Boolean> proven = new ConcurrentHashMap<>();
+	private final PlainTypes plain;
+
+	/** The classes of which an object has arrived unchanged. */
+	private final Set<Class<?>> arrived = ConcurrentHashMap.newKeySet();
+
+	/** The plain types of which each record has arrived once. */
+	private final Set<Type> proven = ConcurrentHashMap.newKeySet();
 
 	CheckedJson(JsonCodec codec) {
 		this.codec = codec;
+		this.plain = new PlainTypes(codec);
 	}
 
 	@Override
@@ -70,12 +67,18 @@ final class CheckedJson implements MessageCodec {
 	@Override
 	public byte[] encode(Object payload, Type type) {
 		byte[] json = write(this.codec, payload, type);
-		if (this.proven.getOrDefault(type, false)) {
+		if (this.proven.contains(type)) {
 			return json;
 		}
-		List<Difference> usual = differences(payload, json, type);
+		Differences first = new Differences(this.codec.mapper(), this.fields);
+		List<Difference> usual = first.between(payload, readBack(json, type));
 		if (usual.isEmpty()) {
-			this.proven.computeIfAbsent(type, this::isPlain);
+			this.plain.recordsOf(type).ifPresent((records) -> {
+				this.arrived.addAll(first.comparedClasses());
+				if (this.arrived.containsAll(records)) {
+					this.proven.add(type);
+				}
+			});
 			return json;
 		}
 		List<Difference> standard = null;
@@ -124,8 +127,12 @@ final class CheckedJson implements MessageCodec {
 	}
 
 	private List<Difference> differences(Object payload, byte[] json, Type type) {
+		return new Differences(this.codec.mapper(), this.fields).between(payload, readBack(json, type));
+	}
+
+	private Object readBack(byte[] json, Type type) {
 		try {
-			return new Differences(this.codec.mapper(), this.fields).between(payload, decode(json, type));
+			return decode(json, type);
 		}
 		catch (JacksonException ex) {
 			// The message of any other exception may have a value.
@@ -139,26 +146,6 @@ final class CheckedJson implements MessageCodec {
 					+ ((ex instanceof InvalidDefinitionException) ? ex.getOriginalMessage() : ex.getClass().getName())
 					+ REMEDY, ex);
 		}
-	}
-
-	/**
-	 * Returns whether a type is a record of which no JSON can change a value: it has only
-	 * strings, numbers, booleans and UUIDs, without annotations or own serializers.
-	 */
-	private boolean isPlain(Type type) {
-		return type instanceof Class<?> record && record.isRecord() && !NativeDetector.inNativeImage()
-				&& isLeftToJackson(record)
-				&& Stream.of(record.getRecordComponents())
-					.allMatch((part) -> part.getAccessor().getAnnotations().length == 0
-							&& PLAIN_VALUES.contains(ClassUtils.resolvePrimitiveIfNecessary(part.getType()))
-							&& isLeftToJackson(part.getType()));
-	}
-
-	private boolean isLeftToJackson(Class<?> type) {
-		JsonMapper mapper = this.codec.applicationMapper();
-		return mapper.serializationConfig().findMixInClassFor(type) == null
-				&& JsonCodec.isOfJackson(JsonCodec.readerOf(type, mapper))
-				&& JsonCodec.isOfJackson(JsonCodec.writerOf(type, mapper));
 	}
 
 }

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
@@ -69,6 +70,11 @@ final class Differences {
 	List<Difference> between(Object sent, Object copy) {
 		tryCompare(sent, copy);
 		return this.found;
+	}
+
+	/** Returns the classes whose fields it has compared. */
+	Set<Class<?>> comparedClasses() {
+		return this.seen.keySet().stream().map(Object::getClass).collect(Collectors.toSet());
 	}
 
 	/** Adds the step to the paths only of what differs, as that is rare. */
