@@ -191,11 +191,23 @@ final class CoveredCache {
 
 	/** Runs an invalidation before the first read after the bound of a change. */
 	void review(LongConsumer invalidation) {
-		this.bound.locked(() -> {
-			this.reviews.add(new Review(this.bound.endForChange(), invalidation));
-			this.bound.lateEndForChange().ifPresent((due) -> this.reviews.add(new Review(due, invalidation)));
+		review(invalidation, this.reviews::add);
+	}
+
+	/**
+	 * Like {@link #review}, for one that covers many changes, and so never runs early.
+	 */
+	void reviewOnTime(LongConsumer invalidation) {
+		review(invalidation, this.reviews::addOnTime);
+	}
+
+	private void review(LongConsumer invalidation, Consumer<Review> queue) {
+		Review due = this.bound.readLocked(() -> {
+			queue.accept(new Review(this.bound.endForChange(), invalidation));
+			this.bound.lateEndForChange().ifPresent((late) -> queue.accept(new Review(late, invalidation)));
+			return findDueLocked();
 		});
-		if (findDue() != null) {
+		if (due != null) {
 			applyDue();
 		}
 	}
@@ -233,11 +245,13 @@ final class CoveredCache {
 	}
 
 	private @Nullable Review findDue() {
-		return this.bound.readLocked(() -> {
-			long now = this.bound.nowNanos();
-			this.trustedUntilNanos = this.reviews.next(now, this.renewAtNanos);
-			return this.reviews.findDue(now);
-		});
+		return this.bound.readLocked(this::findDueLocked);
+	}
+
+	private @Nullable Review findDueLocked() {
+		long now = this.bound.nowNanos();
+		this.trustedUntilNanos = this.reviews.next(now, this.renewAtNanos);
+		return this.reviews.findDue(now);
 	}
 
 	private void run(Review review) {

@@ -2,6 +2,7 @@ package io.clusterboot.internal.spring.cache;
 
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -69,12 +70,13 @@ final class ForeignKeys {
 		}
 	}
 
-	void onEviction(String key) {
+	/** Takes the key, if this member can have such a one. */
+	void onEviction(Optional<Object> key) {
 		if (this.others.versionsDiffer() || lacksKeyUse()) {
 			reviewOnce(this.clearingWaits, this::clear);
 		}
 		if (!this.writers.isEmpty()) {
-			if (this.keys.areBuiltInCode() && this.keys.hasAny() && !this.keys.isFamiliar(key)) {
+			if (this.keys.areBuiltInCode() && this.keys.hasAny() && key.filter(this.keys::isFamiliar).isEmpty()) {
 				this.keys.reportDifference();
 				reviewOnce(this.clearingWaits, this::clear);
 			}
@@ -100,7 +102,7 @@ final class ForeignKeys {
 
 	private void reviewOnce(AtomicBoolean waits, LongConsumer invalidation) {
 		if (!waits.getAndSet(true)) {
-			this.local.review((version) -> {
+			this.local.reviewOnTime((version) -> {
 				waits.set(false);
 				invalidation.accept(version);
 			});

@@ -116,12 +116,22 @@ final class KeyCodec {
 	Optional<String> encode(Object key) {
 		return attempt(() -> {
 			String text = write(key);
-			if (text == null || !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+			if (text == null || !isUnicode(text)) {
 				return null;
 			}
-			Object copy = read(CharBuffer.wrap(text), 0);
+			Object copy = (key instanceof String) ? key : read(CharBuffer.wrap(text), 0);
 			return (copy != null && copy.equals(key) && copy.hashCode() == key.hashCode()) ? text : null;
 		});
+	}
+
+	/** Only a surrogate can lack its other half. */
+	private static boolean isUnicode(String text) {
+		for (int i = 0; i < text.length(); i++) {
+			if (Character.isSurrogate(text.charAt(i))) {
+				return StandardCharsets.UTF_8.newEncoder().canEncode(text);
+			}
+		}
+		return true;
 	}
 
 	/** Returns the key of a text, unless this member would write that key differently. */
@@ -144,7 +154,7 @@ final class KeyCodec {
 	}
 
 	private @Nullable String write(Object key) throws ReflectiveOperationException {
-		StringBuilder text = new StringBuilder();
+		StringBuilder text = new StringBuilder(64);
 		return write(key, text, 0) ? text.toString() : null;
 	}
 

@@ -135,8 +135,8 @@ final class Keys {
 	}
 
 	/** Returns whether this member has used a key of the same types. */
-	boolean isFamiliar(String text) {
-		return decode(text).flatMap(this.codec::shapeOf).filter(this.shapes::contains).isPresent();
+	boolean isFamiliar(Object key) {
+		return this.codec.shapeOf(key).filter(this.shapes::contains).isPresent();
 	}
 
 }

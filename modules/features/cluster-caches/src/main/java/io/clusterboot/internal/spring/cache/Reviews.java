@@ -1,5 +1,6 @@
 package io.clusterboot.internal.spring.cache;
 
+import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.LongConsumer;
@@ -17,27 +18,45 @@ final class Reviews {
 	/** Beyond it, the oldest run early, which keeps the bound for all but late values. */
 	static final int CAPACITY = 20_000;
 
-	private final Queue<Review> waiting = new PriorityQueue<>(
-			(one, other) -> Long.signum(one.dueNanos() - other.dueNanos()));
+	private static final Comparator<Review> BY_TIME = (one, other) -> Long.signum(one.dueNanos() - other.dueNanos());
+
+	private final Queue<Review> waiting = new PriorityQueue<>(BY_TIME);
+
+	/** The few that a burst must not make run early, and thus again and again. */
+	private final Queue<Review> onTime = new PriorityQueue<>(BY_TIME);
 
 	void add(Review review) {
 		this.waiting.add(review);
 	}
 
+	void addOnTime(Review review) {
+		this.onTime.add(review);
+	}
+
 	void remove(Review review) {
-		this.waiting.remove(review);
+		if (!this.onTime.remove(review)) {
+			this.waiting.remove(review);
+		}
 	}
 
 	/** Returns the earlier of a limit and the time at which the first one is due. */
 	long next(long nowNanos, long limitNanos) {
-		Review first = this.waiting.peek();
+		Review first = first();
 		return (first == null) ? limitNanos
 				: StalenessBound.earlier((this.waiting.size() > CAPACITY) ? nowNanos : first.dueNanos(), limitNanos);
 	}
 
 	/** Returns the first one if it is due. It remains until it has run. */
 	@Nullable Review findDue(long nowNanos) {
-		return (next(nowNanos, nowNanos + 1) - nowNanos <= 0) ? this.waiting.peek() : null;
+		return (next(nowNanos, nowNanos + 1) - nowNanos <= 0) ? first() : null;
+	}
+
+	private @Nullable Review first() {
+		Review usual = this.waiting.peek();
+		Review other = this.onTime.peek();
+		return (usual == null
+				|| (other != null && this.waiting.size() <= CAPACITY && BY_TIME.compare(other, usual) < 0)) ? other
+						: usual;
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.spring.cache;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -244,10 +245,11 @@ final class SharedCache {
 			onChange(this.local::clear);
 		}
 		else if (message instanceof Invalidation invalidation) {
-			// It decodes each time, as this member may have used the types meanwhile
-			onChange((version) -> this.keys.decode(invalidation.key())
+			Optional<Object> known = this.keys.decode(invalidation.key());
+			// A review decodes again, as this member may have used the types meanwhile
+			onChange((version) -> known.or(() -> this.keys.decode(invalidation.key()))
 				.ifPresent((key) -> this.local.evict(key, version)));
-			this.foreignKeys.onEviction(invalidation.key());
+			this.foreignKeys.onEviction(known);
 		}
 	}
 

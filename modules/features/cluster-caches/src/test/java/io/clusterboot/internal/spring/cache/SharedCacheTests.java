@@ -346,6 +346,22 @@ class SharedCacheTests {
 	}
 
 	@Test
+	void aBurstMakesNoReviewRunEarlyThatCoversManyChanges() {
+		CoveredCache local = this.one.shared.local();
+		AtomicInteger runs = new AtomicInteger();
+		assertThat(this.one.read("a")).isNull();
+		local.reviewOnTime((version) -> runs.incrementAndGet());
+		for (int change = 0; change < 2 * Reviews.CAPACITY; change++) {
+			local.review((version) -> {
+			});
+		}
+		assertThat(runs).hasValue(0);
+		pass(BOUND);
+		assertThat(this.one.read("a")).isNull();
+		assertThat(runs).hasValue(1);
+	}
+
+	@Test
 	void loadCountsFromTheStartOfItsTransaction() {
 		Database database = new Database();
 		TransactionObserver.observe(database);
