@@ -73,7 +73,7 @@ class ClusterBootBeans {
 			burst.run();
 			CacheBeans.writtenIn(caches).evict(marker);
 			while (catalog.hasInCache(marker)) {
-				LockSupport.parkNanos(100_000);
+				LockSupport.parkNanos(1_000_000);
 			}
 		});
 	}

@@ -37,6 +37,9 @@ final class Loads {
 	/** The number of keys, entities and buckets. */
 	static final int KEYS = 1000;
 
+	/** The changes of a cache in a row, each with another key. */
+	private static final int BURST = 10_000;
+
 	private static final int STREAM_ELEMENTS = 100_000;
 
 	private static final int IN_FLIGHT = 64;
@@ -171,11 +174,11 @@ final class Loads {
 	 * @param whole runs a burst, and returns when it has reached the other replicas
 	 */
 	void addWrites(Cache cache, Consumer<Runnable> whole) {
-		List<String> keys = IntStream.range(0, KEYS).mapToObj((key) -> "written-" + key).toList();
+		List<String> keys = IntStream.range(0, BURST).mapToObj((key) -> "written-" + key).toList();
 		Map.<Measure, Consumer<String>>of(Measure.put, (key) -> cache.put(key, key), Measure.evict, cache::evict)
 			.forEach((measure, change) -> this.loads.put(measure, (turn) -> {
 				Figure bursts = Repetition.timeAlone(turn, (thread) -> whole.accept(() -> keys.forEach(change)));
-				return new Figure(Math.round(bursts.value() / (double) KEYS), bursts.operations() * KEYS);
+				return new Figure(Math.round(bursts.value() / (double) BURST), bursts.operations() * BURST);
 			}));
 	}
 

@@ -56,6 +56,14 @@ class ReplicasCommandTests {
 	}
 
 	@Test
+	@Tag("long")
+	void comparesLargeCallsAndStreamsWithGrpc() {
+		assertThat(execute("--system=clusterboot,grpc", "--measure=call900k,stream")).as("%s", this.out).isZero();
+		assertThat(this.out.toString()).contains("| measure | Cluster Boot | gRPC | ratio |",
+				"| call with 900 KB, µs |", "| stream of 100,000 elements, µs |");
+	}
+
+	@Test
 	void rejectsTheSystemBaselineWithoutItsCheckout() {
 		assertThat(execute("--system=baseline")).isEqualTo(2);
 		assertThat(this.out.toString()).contains("--baseline and the system baseline need each other");
