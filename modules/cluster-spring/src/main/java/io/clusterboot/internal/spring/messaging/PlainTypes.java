@@ -64,10 +64,19 @@ final class PlainTypes {
 
 	/** Returns the records that a plain type consists of; empty if it is not plain. */
 	Optional<Set<Class<?>>> recordsOf(Type type) {
-		return this.records.computeIfAbsent(type, (key) -> {
-			Set<Class<?>> found = new HashSet<>();
-			return (!NativeDetector.inNativeImage() && isPlain(key, found)) ? Optional.of(found) : Optional.empty();
-		});
+		return this.records.computeIfAbsent(type, this::inspect);
+	}
+
+	private Optional<Set<Class<?>>> inspect(Type type) {
+		Set<Class<?>> found = new HashSet<>();
+		try {
+			return (!NativeDetector.inNativeImage() && isPlain(type, found)) ? Optional.of(found) : Optional.empty();
+		}
+		catch (JacksonException ex) {
+			Loggers.MESSAGING.debug("Each {} is read back, as Jackson refuses some of its values", type.getTypeName(),
+					ex);
+			return Optional.empty();
+		}
 	}
 
 	private boolean isPlain(Type type, Set<Class<?>> found) {
@@ -126,13 +135,7 @@ final class PlainTypes {
 		JsonMapper mapper = this.codec.mapper();
 		JavaType holder = mapper.getTypeFactory().constructParametricType(Holder.class, mapper.constructType(type));
 		Holder<Object> sent = new Holder<>(value);
-		try {
-			return sent.equals(mapper.readerFor(holder).readValue(mapper.writerFor(holder).writeValueAsBytes(sent)));
-		}
-		catch (JacksonException ex) {
-			Loggers.MESSAGING.debug("Each event with a {} is read back", type.getTypeName(), ex);
-			return false;
-		}
+		return sent.equals(mapper.readerFor(holder).readValue(mapper.writerFor(holder).writeValueAsBytes(sent)));
 	}
 
 	/** Some settings of a mapper apply only to the value of a field. */
