@@ -1,5 +1,7 @@
 package io.clusterboot.internal.transport;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 
 /**
@@ -12,10 +14,11 @@ import java.util.Map;
  * @param correlation the id of a request, which its answer repeats; 0 for a
  * {@link Kind#TELL}; the weight of the handled messages for a {@link Kind#CREDIT}
  * @param headers the headers of the message
- * @param payload the encoded payload
+ * @param content the encoded payload, in an array that may be a whole received frame. Its
+ * position must not be changed
  */
 public record Envelope(Kind kind, String handler, String type, long correlation, Map<String, String> headers,
-		byte[] payload) {
+		ByteBuffer content) {
 
 	/** Maximum number of headers. */
 	public static final int MAX_HEADERS = 64;
@@ -25,6 +28,23 @@ public record Envelope(Kind kind, String handler, String type, long correlation,
 
 	/** Approximate memory of a message or header in addition to its content. */
 	private static final int OVERHEAD = 64;
+
+	public Envelope(Kind kind, String handler, String type, long correlation, Map<String, String> headers,
+			byte[] payload) {
+		this(kind, handler, type, correlation, headers, ByteBuffer.wrap(payload));
+	}
+
+	/** Returns the size of the payload in bytes. */
+	public int size() {
+		return this.content.remaining();
+	}
+
+	/** Returns the payload, and copies it only out of a frame. */
+	public byte[] payload() {
+		byte[] array = this.content.array();
+		return (array.length == size()) ? array
+				: Arrays.copyOfRange(array, this.content.position(), this.content.limit());
+	}
 
 	/**
 	 * Returns the approximate memory of the message in bytes, which limits queues.
@@ -37,7 +57,7 @@ public record Envelope(Kind kind, String handler, String type, long correlation,
 				headerLength += OVERHEAD + header.getKey().length() + header.getValue().length();
 			}
 		}
-		return OVERHEAD + headerLength + this.payload.length;
+		return OVERHEAD + headerLength + size();
 	}
 
 	/** What is expected of the receiver. */

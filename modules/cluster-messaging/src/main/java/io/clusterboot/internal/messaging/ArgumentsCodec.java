@@ -3,6 +3,7 @@ package io.clusterboot.internal.messaging;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,10 +55,14 @@ final class ArgumentsCodec implements MessageCodec {
 
 	@Override
 	public Object decode(byte[] bytes, Type type) {
-		CodedInputStream in = CodedInputStream.newInstance(bytes);
+		return decode(ByteBuffer.wrap(bytes));
+	}
+
+	static Arguments decode(ByteBuffer content) {
+		CodedInputStream in = CodedInputStream.newInstance(content);
 		List<byte @Nullable []> arguments = new ArrayList<>();
 		try {
-			in.pushLimit(bytes.length);
+			in.pushLimit(content.remaining());
 			for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
 				if (tag >>> 3 != 1) {
 					in.skipField(tag);

@@ -74,7 +74,7 @@ final class Backlog {
 	boolean pass(QueuedMessage message) {
 		Envelope envelope = message.envelope;
 		boolean passes = isEmpty() && this.taken.isEmpty() && isOpen(envelope.handler())
-				&& envelope.payload().length <= this.payloadBytes && message.isWanted();
+				&& envelope.size() <= this.payloadBytes && message.isWanted();
 		if (passes && this.window != null) {
 			this.window.add(envelope.handler(), message.weight);
 		}
@@ -148,7 +148,7 @@ final class Backlog {
 	private int take(QueuedMessage message, List<Envelope> frame, List<QueuedMessage> tooLarge) {
 		Envelope envelope = message.envelope;
 		this.taken.add(message);
-		if (envelope.payload().length > this.payloadBytes) {
+		if (envelope.size() > this.payloadBytes) {
 			tooLarge.add(message);
 			return 0;
 		}

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.messaging.MessageCodec;
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.messaging.TypedPayload;
@@ -101,18 +102,25 @@ public final class Codecs {
 			.encode(value, type);
 	}
 
+	/** Decodes a payload. Large arguments are copied straight from their frame. */
+	Object decode(Envelope message, Type type) {
+		return (type == Arguments.class) ? ArgumentsCodec.decode(message.content())
+				: of(type).decode(message.payload(), type);
+	}
+
 	/**
 	 * Decodes an answer. A codec that cannot read a sealed type gets the permitted
 	 * subclass that has the name of the answer.
 	 */
-	Object decode(byte[] bytes, String name, Type type) {
+	Object decodeAnswer(Envelope answer, Type type) {
 		try {
-			return of(type).decode(bytes, type);
+			return decode(answer, type);
 		}
 		catch (RuntimeException ex) {
 			List<Type> named = GenericTypes.alternatives(type)
 				.stream()
-				.filter((alternative) -> !alternative.equals(type) && MessageNames.of(alternative).equals(name))
+				.filter((alternative) -> !alternative.equals(type)
+						&& MessageNames.of(alternative).equals(answer.type()))
 				.toList();
 			if (named.isEmpty()) {
 				throw ex;
@@ -121,7 +129,7 @@ public final class Codecs {
 				throw new IllegalArgumentException(
 						named + " have the same name on the wire: give them different ones with @MessageName", ex);
 			}
-			return of(named.get(0)).decode(bytes, named.get(0));
+			return decode(answer, named.get(0));
 		}
 	}
 

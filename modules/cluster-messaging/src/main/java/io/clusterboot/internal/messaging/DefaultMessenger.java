@@ -282,7 +282,7 @@ public final class DefaultMessenger implements Messenger {
 					"the answer is a '" + reply.type() + "' and not a '" + MessageNames.of(type) + "'", true);
 		}
 		try {
-			return (T) this.codecs.decode(reply.payload(), reply.type(), type);
+			return (T) this.codecs.decodeAnswer(reply, type);
 		}
 		catch (RuntimeException ex) {
 			UndeliveredException failure = new UndeliveredException(Reason.MALFORMED, "not a readable answer: " + ex,

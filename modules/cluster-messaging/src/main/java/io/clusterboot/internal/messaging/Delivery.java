@@ -39,7 +39,7 @@ record Delivery(Handlers handlers, NodeId sender, Envelope message, HandlerRegis
 		}
 		Object payload;
 		try {
-			payload = this.handlers.codecs.of(type).decode(this.message.payload(), type);
+			payload = this.handlers.codecs.decode(this.message, type);
 		}
 		catch (Throwable ex) {
 			this.handlers.reject(this.sender, this.message, this.origin, Reason.MALFORMED,

@@ -81,7 +81,7 @@ final class MessageLimits {
 	/** Describes a message that exceeds the smaller limit of its receiver. */
 	static UndeliveredException tooLargeFor(NodeId peer, Envelope message) {
 		return new UndeliveredException(Reason.PAYLOAD_TOO_LARGE,
-				"the payload has " + message.payload().length + " bytes, more than " + peer
+				"the payload has " + message.size() + " bytes, more than " + peer
 						+ " accepts: set clusterboot.messaging.max-payload-size to the same value on all nodes");
 	}
 

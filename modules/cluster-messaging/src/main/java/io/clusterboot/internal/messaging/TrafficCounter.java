@@ -53,7 +53,7 @@ final class TrafficCounter {
 	private static long payloadBytes(List<Envelope> frame) {
 		long bytes = 0;
 		for (Envelope envelope : frame) {
-			bytes += envelope.payload().length;
+			bytes += envelope.size();
 		}
 		return bytes;
 	}

@@ -122,8 +122,9 @@ final class DirectWriter {
 
 	/**
 	 * Sends a message, or keeps it until the other side reads. Called on the event loop.
+	 * @param rest follows the first part of the message; usually empty
 	 */
-	void send(byte[] message) {
+	void send(byte[] message, byte[] rest) {
 		if (this.stopped) {
 			return;
 		}
@@ -131,31 +132,36 @@ final class DirectWriter {
 		if (first) {
 			this.context.executor().execute(this::flush);
 		}
-		if (first && fits(message)) {
+		if (first && rest.length == 0 && fits(message)) {
 			this.held = message;
 		}
 		else {
 			encodeHeld();
-			encode(message);
+			encode(message, rest);
 		}
 	}
 
 	private void encodeHeld() {
 		byte[] message = this.held;
 		if (message != null) {
-			encode(message);
+			encode(message, PeerStream.NO_BYTES);
 			this.held = null;
 		}
 	}
 
-	private void encode(byte[] message) {
+	private void encode(byte[] message, byte[] rest) {
 		if (this.stopped) {
 			return;
 		}
-		int bytes = PREFIX_BYTES + message.length;
+		int bytes = PREFIX_BYTES + message.length + rest.length;
 		ByteBuf data;
 		try {
-			data = this.context.alloc().buffer(bytes).writeByte(0).writeInt(message.length).writeBytes(message);
+			data = this.context.alloc()
+				.buffer(bytes)
+				.writeByte(0)
+				.writeInt(bytes - PREFIX_BYTES)
+				.writeBytes(message)
+				.writeBytes(rest);
 		}
 		catch (OutOfMemoryError ex) {
 			// no later message may hide the gap

@@ -167,8 +167,15 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	@Override
 	public void send(List<Envelope> envelopes) {
-		if (!hasEnded()) {
-			beforeWrite(envelopes);
+		if (hasEnded()) {
+			return;
+		}
+		beforeWrite(envelopes);
+		Envelope last = envelopes.get(envelopes.size() - 1);
+		if (last.weight() > DIRECT_WEIGHT && writesDirectly()) {
+			transmit(this.encoder.writeHead(envelopes), last.payload());
+		}
+		else {
 			transmit(this.encoder.write(envelopes));
 		}
 	}

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +33,7 @@ final class MessageBatchDecoder {
 
 	private static final Envelope.Kind[] KINDS = Envelope.Kind.values();
 
-	private static final byte[] EMPTY = {};
+	private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
 	private final List<String> names = new ArrayList<>();
 
@@ -81,7 +82,7 @@ final class MessageBatchDecoder {
 		int handler = 0;
 		int type = 0;
 		long correlation = 0;
-		byte[] payload = EMPTY;
+		ByteBuffer payload = EMPTY;
 		Map<String, String> headers = Map.of();
 		int tag = in.readTag();
 		while (tag != 0) {
@@ -90,7 +91,7 @@ final class MessageBatchDecoder {
 				case Wire.Envelope.HANDLER_FIELD_NUMBER << 3 | VARINT -> handler = in.readUInt32();
 				case Wire.Envelope.TYPE_FIELD_NUMBER << 3 | VARINT -> type = in.readUInt32();
 				case Wire.Envelope.CORRELATION_FIELD_NUMBER << 3 | VARINT -> correlation = uint64(in, bytes);
-				case Wire.Envelope.PAYLOAD_FIELD_NUMBER << 3 | LENGTH -> payload = in.readByteArray();
+				case Wire.Envelope.PAYLOAD_FIELD_NUMBER << 3 | LENGTH -> payload = payload(in, bytes);
 				case Wire.Envelope.HEADERS_FIELD_NUMBER << 3 | LENGTH -> {
 					headers = headers.isEmpty() ? new HashMap<>() : headers;
 					DecodingLimits.atMost(headers.size(), Envelope.MAX_HEADERS - 1, "The number of headers");
@@ -102,6 +103,18 @@ final class MessageBatchDecoder {
 		}
 		DecodingLimits.atMost(kind, KINDS.length - 1, "The kind of a message");
 		return new Envelope(KINDS[kind], name(handler), name(type), correlation, headers, payload);
+	}
+
+	/**
+	 * Copies a payload, unless it is most of the frame, which it then keeps in memory.
+	 */
+	private static ByteBuffer payload(CodedInputStream in, byte[] frame) throws IOException {
+		int size = in.readRawVarint32();
+		if (size <= frame.length / 2) {
+			return ByteBuffer.wrap(in.readRawBytes(size));
+		}
+		in.skipRawBytes(size);
+		return ByteBuffer.wrap(frame, in.getTotalBytesRead() - size, size);
 	}
 
 	/**

@@ -30,6 +30,15 @@ final class MessageBatchEncoder {
 	private int[] types = new int[16];
 
 	byte[] write(List<Envelope> envelopes) {
+		return write(envelopes, 0);
+	}
+
+	/** Omits the payload of the last message, which ends the frame and may be large. */
+	byte[] writeHead(List<Envelope> envelopes) {
+		return write(envelopes, envelopes.get(envelopes.size() - 1).size());
+	}
+
+	private byte[] write(List<Envelope> envelopes, int omittedBytes) {
 		this.names.clear();
 		this.places.clear();
 		if (this.sizes.length < envelopes.size()) {
@@ -52,7 +61,7 @@ final class MessageBatchEncoder {
 		for (String name : this.names) {
 			total += CodedOutputStream.computeStringSize(Wire.MessageBatch.NAMES_FIELD_NUMBER, name);
 		}
-		byte[] bytes = new byte[total];
+		byte[] bytes = new byte[total - omittedBytes];
 		try {
 			write(envelopes, CodedOutputStream.newInstance(bytes));
 		}
@@ -87,12 +96,17 @@ final class MessageBatchEncoder {
 		if (envelope.correlation() != 0) {
 			out.writeUInt64(Wire.Envelope.CORRELATION_FIELD_NUMBER, envelope.correlation());
 		}
-		out.writeByteArray(Wire.Envelope.PAYLOAD_FIELD_NUMBER, envelope.payload());
 		for (Map.Entry<String, String> header : envelope.headers().entrySet()) {
 			out.writeTag(Wire.Envelope.HEADERS_FIELD_NUMBER, 2);
 			out.writeUInt32NoTag(entrySize(header));
 			out.writeString(1, header.getKey());
 			out.writeString(2, header.getValue());
+		}
+		out.writeTag(Wire.Envelope.PAYLOAD_FIELD_NUMBER, 2);
+		out.writeUInt32NoTag(envelope.size());
+		// a head ends here
+		if (out.spaceLeft() > 0) {
+			out.writeRawBytes(envelope.payload());
 		}
 	}
 

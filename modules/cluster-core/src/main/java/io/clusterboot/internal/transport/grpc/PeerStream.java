@@ -1,5 +1,6 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +28,8 @@ abstract class PeerStream {
 	 * large enough to keep the network busy.
 	 */
 	static final int READY_BYTES = 256 * 1024;
+
+	static final byte[] NO_BYTES = {};
 
 	private static final Notices notices = new Notices();
 
@@ -149,12 +152,19 @@ abstract class PeerStream {
 	final void transmit(byte[] message) {
 		DirectWriter writer = this.writer;
 		if (writer != null) {
-			writer.send(message);
+			writer.send(message, NO_BYTES);
 		}
 		else {
 			this.writtenByGrpc++;
 			this.side.send(message);
 		}
+	}
+
+	/**
+	 * Sends a message in two parts, without joining them. Needs {@link #writesDirectly}.
+	 */
+	final void transmit(byte[] head, byte[] rest) {
+		Objects.requireNonNull(this.writer).send(head, rest);
 	}
 
 	/** See {@link DirectWriter#trySend}. May be called by any thread. */

@@ -2,10 +2,12 @@ package io.clusterboot.internal.transport.grpc;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -58,7 +60,7 @@ class MessageBatchTests {
 	void aTruncatedBatchIsRejectedOrHoldsTheFirstMessages(@ForAll("frames") List<Envelope> frame,
 			@ForAll double where) {
 		byte[] bytes = new MessageBatchEncoder().write(frame);
-		byte[] start = java.util.Arrays.copyOf(bytes, (int) (Math.abs(where % 1) * bytes.length));
+		byte[] start = Arrays.copyOf(bytes, (int) (Math.abs(where % 1) * bytes.length));
 		try {
 			List<Envelope> read = new MessageBatchDecoder().read(start);
 			assertThat(read).hasSizeLessThan(frame.size());
@@ -67,6 +69,34 @@ class MessageBatchTests {
 		catch (MalformedFrameException ex) {
 			assertThat(ex.getMessage()).isNotBlank();
 		}
+	}
+
+	@Example
+	void largePayloadsArriveAtEachPlaceOfAFrame() throws InvalidProtocolBufferException, MalformedFrameException {
+		byte[] content = new byte[100_000];
+		new Random(1).nextBytes(content);
+		Envelope large = new Envelope(Envelope.Kind.ASK, "h", "t", 1, Map.of("a", "b"), content);
+		Envelope empty = new Envelope(Envelope.Kind.TELL, "h", "t", 0, Map.of(), new byte[0]);
+		for (List<Envelope> frame : List.of(List.of(large), List.of(empty, large), List.of(large, empty),
+				List.of(large, large))) {
+			byte[] bytes = ByteString.copyFrom(new MessageBatchEncoder().writeHead(frame))
+				.concat(ByteString.copyFrom(frame.get(frame.size() - 1).payload()))
+				.toByteArray();
+			assertThat(bytes).isEqualTo(new MessageBatchEncoder().write(frame));
+			assertSame(new MessageBatchDecoder().read(bytes), frame);
+			assertSame(new MessageBatchDecoder().read(Wire.MessageBatch.parseFrom(bytes).toByteArray()), frame);
+		}
+	}
+
+	/** It may wait for long, and must not keep the large one in memory. */
+	@Example
+	void aSmallPayloadIsCopiedOutOfItsFrame() throws MalformedFrameException {
+		Envelope small = new Envelope(Envelope.Kind.TELL, "h", "t", 0, Map.of(), new byte[] { 1 });
+		Envelope large = new Envelope(Envelope.Kind.TELL, "h", "t", 0, Map.of(), new byte[100_000]);
+		byte[] frame = new MessageBatchEncoder().write(List.of(small, large));
+		List<Envelope> read = new MessageBatchDecoder().read(frame);
+		Arrays.fill(frame, (byte) 9);
+		assertThat(read).extracting((message) -> message.payload()[0]).containsExactly((byte) 1, (byte) 9);
 	}
 
 	@Example
