@@ -6,7 +6,6 @@ import java.util.ConcurrentModificationException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -20,8 +19,7 @@ import tools.jackson.databind.exc.InvalidDefinitionException;
 /**
  * The view of a {@link JsonCodec} that refuses a payload that would arrive changed. It
  * reads the JSON back, and compares. Another thread may change the payload between the
- * two steps, so only a difference that each attempt finds again counts. Of the
- * {@link PlainTypes}, it checks only the first value of each record.
+ * two steps, so only a difference that each attempt finds again counts.
  */
 final class CheckedJson implements MessageCodec {
 
@@ -35,17 +33,8 @@ final class CheckedJson implements MessageCodec {
 
 	private final Map<Class<?>, Differences.Fields> fields = new ConcurrentHashMap<>();
 
-	private final PlainTypes plain;
-
-	/** The classes of which an object has arrived unchanged. */
-	private final Set<Class<?>> arrived = ConcurrentHashMap.newKeySet();
-
-	/** The plain types of which each record has arrived once. */
-	private final Set<Type> proven = ConcurrentHashMap.newKeySet();
-
 	CheckedJson(JsonCodec codec) {
 		this.codec = codec;
-		this.plain = new PlainTypes(codec);
 	}
 
 	@Override
@@ -67,18 +56,8 @@ final class CheckedJson implements MessageCodec {
 	@Override
 	public byte[] encode(Object payload, Type type) {
 		byte[] json = write(this.codec, payload, type);
-		if (this.proven.contains(type)) {
-			return json;
-		}
-		Differences first = new Differences(this.codec.mapper(), this.fields);
-		List<Difference> usual = first.between(payload, readBack(json, type));
+		List<Difference> usual = differences(payload, json, type);
 		if (usual.isEmpty()) {
-			this.plain.recordsOf(type).ifPresent((records) -> {
-				this.arrived.addAll(first.comparedClasses());
-				if (this.arrived.containsAll(records)) {
-					this.proven.add(type);
-				}
-			});
 			return json;
 		}
 		List<Difference> standard = null;
@@ -127,12 +106,8 @@ final class CheckedJson implements MessageCodec {
 	}
 
 	private List<Difference> differences(Object payload, byte[] json, Type type) {
-		return new Differences(this.codec.mapper(), this.fields).between(payload, readBack(json, type));
-	}
-
-	private Object readBack(byte[] json, Type type) {
 		try {
-			return decode(json, type);
+			return new Differences(this.codec.mapper(), this.fields).between(payload, decode(json, type));
 		}
 		catch (JacksonException ex) {
 			// The message of any other exception may have a value.

@@ -2,7 +2,11 @@ package io.clusterboot.internal.spring.messaging;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
 import java.net.URL;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,8 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
@@ -53,6 +57,9 @@ final class Differences {
 	private static final boolean HIBERNATE_PRESENT = ClassUtils.isPresent("org.hibernate.Hibernate",
 			Differences.class.getClassLoader());
 
+	/** Noting an object is slow, and records rarely form a cycle, which goes deeper. */
+	private static final int UNNOTED_DEPTH = 4;
+
 	private final JsonMapper mapper;
 
 	/** A cache that all comparisons of a mapper share. */
@@ -61,6 +68,8 @@ final class Differences {
 	private final IdentityHashMap<Object, Object> seen = new IdentityHashMap<>(4);
 
 	private final List<Difference> found = new ArrayList<>();
+
+	private int depth;
 
 	Differences(JsonMapper mapper, Map<Class<?>, Fields> fields) {
 		this.mapper = mapper;
@@ -72,15 +81,12 @@ final class Differences {
 		return this.found;
 	}
 
-	/** Returns the classes whose fields it has compared. */
-	Set<Class<?>> comparedClasses() {
-		return this.seen.keySet().stream().map(Object::getClass).collect(Collectors.toSet());
-	}
-
 	/** Adds the step to the paths only of what differs, as that is rare. */
 	private void comparePart(@Nullable Object sent, @Nullable Object copy, ValueWalker walker, int index) {
 		int before = this.found.size();
+		this.depth++;
 		tryCompare(sent, copy);
+		this.depth--;
 		for (int i = before; i < this.found.size(); i++) {
 			this.found.set(i, this.found.get(i).below(walker.stepTo(index), index));
 		}
@@ -99,8 +105,7 @@ final class Differences {
 	@SuppressWarnings("ReferenceEquality")
 	private void compare(@Nullable Object sent, @Nullable Object copy) {
 		// Most values end here, before the slow checks for interfaces.
-		if (sent == copy
-				|| ((sent instanceof String || sent instanceof Long || sent instanceof Integer) && sent.equals(copy))) {
+		if (sent == copy || isSameSimpleValue(sent, copy)) {
 			return;
 		}
 		if (sent == null || copy == null) {
@@ -108,6 +113,11 @@ final class Differences {
 			if (!Optional.empty().equals(present) && !(present instanceof NullNode)) {
 				this.found.add(Difference.of(sent, copy));
 			}
+			return;
+		}
+		Fields known = (sent.getClass() == copy.getClass()) ? this.fields.get(sent.getClass()) : null;
+		if (known != null && !known.container()) {
+			compareFields(sent, copy, known);
 			return;
 		}
 		ValueWalker container = ValueWalker.ofContainer(sent);
@@ -127,6 +137,12 @@ final class Differences {
 		else if (!isSameValue(sent, copy)) {
 			this.found.add(Difference.of(sent, copy));
 		}
+	}
+
+	private static boolean isSameSimpleValue(@Nullable Object value, @Nullable Object copy) {
+		return (value instanceof String || value instanceof Long || value instanceof Integer || value instanceof Double
+				|| value instanceof BigDecimal || value instanceof UUID || value instanceof Instant
+				|| value instanceof LocalDate || value instanceof LocalDateTime) && value.equals(copy);
 	}
 
 	/**
@@ -161,14 +177,18 @@ final class Differences {
 		}
 	}
 
-	@SuppressWarnings("ReferenceEquality")
 	private void compareFields(Object sent, Object copy) {
-		if (this.seen.put(sent, copy) == copy) {
+		compareFields(sent, copy, this.fields.computeIfAbsent(sent.getClass(),
+				(type) -> JsonCodec.inspectWriting(this.mapper, (context) -> fieldsOf(sent, context))));
+	}
+
+	@SuppressWarnings("ReferenceEquality")
+	private void compareFields(Object sent, Object copy, Fields fields) {
+		boolean noted = !(sent instanceof Record) || this.depth > UNNOTED_DEPTH;
+		if (noted && this.seen.put(sent, copy) == copy) {
 			return;
 		}
 		int before = this.found.size();
-		Fields fields = this.fields.computeIfAbsent(sent.getClass(),
-				(type) -> JsonCodec.inspectWriting(this.mapper, (context) -> fieldsOf(type, context)));
 		@Nullable Object[] values = fields.walker().partsOf(sent);
 		@Nullable Object[] others = fields.walker().partsOf(copy);
 		for (int i = 0; i < values.length; i++) {
@@ -179,7 +199,7 @@ final class Differences {
 						? part.getter().getValue(sent) : values[i], others[i], fields.walker(), i);
 			}
 		}
-		if (this.found.size() > before) {
+		if (noted && this.found.size() > before) {
 			// Another search in a set may meet this pair again.
 			this.seen.remove(sent);
 		}
@@ -233,8 +253,9 @@ final class Differences {
 		return (element instanceof Map.Entry<?, ?> entry) ? entry.getKey() : element;
 	}
 
-	/** Returns the fields of a class that have to arrive. */
-	private static Fields fieldsOf(Class<?> type, SerializationContext context) {
+	/** Returns the fields of a value's class that have to arrive. */
+	private static Fields fieldsOf(Object sample, SerializationContext context) {
+		Class<?> type = sample.getClass();
 		BeanDescription bean = context.introspectBeanDescription(context.constructType(type));
 		Set<String> ignored = new HashSet<>();
 		AnnotationIntrospector annotations = context.getAnnotationIntrospector();
@@ -272,7 +293,8 @@ final class Differences {
 				parts.add(new Part(field, getter, getter == null && !value));
 			}
 		}
-		return new Fields(ValueWalker.ofFields(parts.stream().map(Part::field).toList()), parts);
+		return new Fields(ValueWalker.ofFields(parts.stream().map(Part::field).toList()), parts,
+				ValueWalker.ofContainer(sample) != null);
 	}
 
 	/** The fields of Hibernate's proxy are no content. */
@@ -286,8 +308,14 @@ final class Differences {
 		return name.replaceFirst("^(get|set|is)(?=\\p{Lu})", "").toLowerCase(Locale.ROOT);
 	}
 
-	/** The fields of a class that have to arrive, in the order of their walker. */
-	record Fields(ValueWalker walker, List<Part> parts) {
+	/**
+	 * The fields of a class that have to arrive.
+	 *
+	 * @param walker reads them
+	 * @param parts the fields, in its order
+	 * @param container whether the class has elements too
+	 */
+	record Fields(ValueWalker walker, List<Part> parts, boolean container) {
 	}
 
 	/** A field that may be a cache counts only if {@code equals} sees a difference. */

@@ -225,7 +225,7 @@ public final class JsonCodec implements Codecs.Checkable {
 		return inspectWriting(mapper, (context) -> context.findValueSerializer(context.constructType(type)));
 	}
 
-	static ValueDeserializer<?> readerOf(Type type, JsonMapper mapper) {
+	private static ValueDeserializer<?> readerOf(Type type, JsonMapper mapper) {
 		return inspect(mapper, (context) -> context.findRootValueDeserializer(context.constructType(type)));
 	}
 

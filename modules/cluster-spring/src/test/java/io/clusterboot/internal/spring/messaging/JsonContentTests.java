@@ -318,26 +318,6 @@ class JsonContentTests {
 		assertArrives(new Upload(Path.of("uploads/a.pdf"), Path.of("/var/a:b")), CODEC);
 	}
 
-	@Test
-	void onlyTheFirstPlainRecordIsReadBack() {
-		MessageCodec checked = new JsonCodec(new JsonMapper()).checked();
-		List<Counted> events = List.of(new Counted("a", 1), new Counted(null, 2), new Counted("", 3));
-		Counted.created.set(0);
-		events.forEach(checked::encode);
-		assertThat(Counted.created).hasValue(1);
-		assertThat(events).allMatch((event) -> copy(event, checked).equals(event));
-	}
-
-	record Counted(String text, long number) {
-
-		static final AtomicInteger created = new AtomicInteger();
-
-		Counted {
-			created.incrementAndGet();
-		}
-
-	}
-
 	private static void assertFails(Object event, String message) {
 		assertThatIllegalArgumentException().isThrownBy(() -> CODEC.checked().encode(event))
 			.withMessageContaining(message)

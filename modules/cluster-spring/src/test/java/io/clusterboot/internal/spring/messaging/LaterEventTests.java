@@ -1,22 +1,15 @@
 package io.clusterboot.internal.spring.messaging;
 
-import java.math.BigDecimal;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.clusterboot.messaging.MessageCodec;
@@ -24,9 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.annotation.JsonNaming;
 import tools.jackson.databind.ext.javatime.deser.LocalDateTimeDeserializer;
 import tools.jackson.databind.ext.javatime.ser.LocalDateTimeSerializer;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,36 +25,42 @@ import tools.jackson.databind.module.SimpleModule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-/** Tests which events are sent without being read back. */
-class PlainTypesTests {
+/** Tests that an event is checked although an earlier one of its type has arrived. */
+class LaterEventTests {
 
 	private static final LocalDateTime MINUTE = LocalDateTime.of(2030, 5, 6, 7, 8);
 
 	private static final Order FIRST = new Order(List.of(new Line("a", List.of("b", "c"), MINUTE, Size.SMALL)));
 
 	@Test
-	void nestedRecordsAreReadBackUntilEachHasArrivedOnce() {
+	void aRecordWhoseCodeChangesOnlySomeValuesIsRefusedWithSuchAValue() {
 		MessageCodec checked = new JsonCodec(new JsonMapper()).checked();
-		Order empty = new Order(List.of());
-		List<Order> events = List.of(empty, empty, FIRST, FIRST, empty);
-		Order.created.set(0);
-		events.forEach(checked::encode);
-		assertThat(Order.created).hasValue(3);
+		checked.encode(new Named("Ada"));
+		checked.encode(new Escaped("tea"));
+		assertThatIllegalArgumentException().isThrownBy(() -> checked.encode(new Named("")))
+			.withMessageContaining(".name ");
+		assertThatIllegalArgumentException().isThrownBy(() -> checked.encode(new Escaped("tea & milk")))
+			.withMessageContaining(".text ");
 	}
 
-	@ParameterizedTest
-	@ValueSource(classes = { Order.class, Simple.class, Tree.class, Size.class })
-	void recordsAndListsOfSimpleValuesArePlain(Class<?> type) {
-		JsonMapper snakeCase = JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build();
-		assertThat(new PlainTypes(new JsonCodec(new JsonMapper())).recordsOf(type)).isPresent();
-		assertThat(new PlainTypes(new JsonCodec(snakeCase)).recordsOf(type)).isPresent();
+	@Test
+	void aFlatRecordIsRefusedIfTheMapperReplacesItsNull() {
+		MessageCodec checked = new JsonCodec(JsonMapper.builder()
+			.withConfigOverride(String.class,
+					(texts) -> texts.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
+			.build()).checked();
+		checked.encode(new Note("a"));
+		assertThatIllegalArgumentException().isThrownBy(() -> checked.encode(new Note(null)))
+			.withMessageContaining(".text ");
 	}
 
-	@ParameterizedTest
-	@ValueSource(classes = { Untyped.class, Patterned.class, Inheriting.class, Renaming.class, Merged.class, Box.class,
-			Object.class })
-	void whatMayChangeIsNotPlain(Class<?> type) {
-		assertThat(new PlainTypes(new JsonCodec(new JsonMapper())).recordsOf(type)).isEmpty();
+	@Test
+	void recordsThatFormACycleAreCompared() {
+		Parent parent = new Parent("a", new ArrayList<>());
+		parent.children().add(new Child(parent));
+		Parent copy = new Parent("a", new ArrayList<>());
+		copy.children().add(new Child(copy));
+		assertThat(new Differences(new JsonMapper(), new HashMap<>()).between(parent, copy)).isEmpty();
 	}
 
 	static Stream<Arguments> settingsThatChangeOnlySomeValues() {
@@ -108,13 +104,6 @@ class PlainTypesTests {
 	}
 
 	record Order(List<Line> lines) {
-
-		static final AtomicInteger created = new AtomicInteger();
-
-		Order {
-			created.incrementAndGet();
-		}
-
 	}
 
 	record Line(String name, List<String> tags, LocalDateTime due, Size size) {
@@ -122,56 +111,33 @@ class PlainTypesTests {
 
 	enum Size {
 
-		SMALL, LARGE
+		SMALL
 
 	}
 
-	record Simple(long id, Long parentId, int count, short small, byte tiny, boolean paid, double weight, Float share,
-			BigDecimal price, UUID key, Instant at, LocalDate day, LocalTime time, OffsetDateTime offset,
-			Duration duration) {
+	record Note(String text) {
 	}
 
-	record Tree(String name, List<Tree> children) {
-	}
+	record Named(String name) {
 
-	record Untyped(List<Object> values) {
-	}
-
-	/** The annotation reaches the field, and not this accessor. */
-	record Patterned(@JsonFormat(pattern = "HH:mm") LocalTime time) {
-
-		@Override
-		public LocalTime time() {
-			return this.time;
+		public String getName() {
+			return this.name.isBlank() ? "anonymous" : this.name;
 		}
 
 	}
 
-	interface Timed {
+	record Escaped(String text) {
 
-		@JsonFormat(pattern = "HH:mm")
-		LocalTime time();
-
-	}
-
-	record Inheriting(LocalTime time) implements Timed {
-	}
-
-	@JsonNaming(PropertyNamingStrategies.LowerCaseStrategy.class)
-	record Renaming(String name) {
-	}
-
-	enum Merged {
-
-		@JsonProperty("same")
-		ONE,
-
-		@JsonProperty("same")
-		TWO
+		Escaped {
+			text = text.replace("&", "&amp;");
+		}
 
 	}
 
-	record Box<T>(T value) {
+	record Parent(String name, List<Child> children) {
+	}
+
+	record Child(Parent parent) {
 	}
 
 }
