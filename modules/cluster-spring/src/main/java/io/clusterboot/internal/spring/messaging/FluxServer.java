@@ -189,10 +189,9 @@ public final class FluxServer implements AutoCloseable {
 		}
 		OpenFlux opened = entry.flux();
 		return switch (Request.valueOf(String.valueOf(message.headers().get(REQUEST_HEADER)))) {
-			case NEXT ->
-				opened.next(new AdmittedAnswer(entry.trace()), number(message, DEMAND_HEADER, OpenFlux.USUAL_ELEMENTS),
-						number(message, SPARE_BYTES_HEADER, Long.MAX_VALUE),
-						number(message, WAIT_MILLIS_HEADER, Long.MAX_VALUE));
+			case NEXT -> opened.next(new AdmittedAnswer(entry.trace()), number(message, DEMAND_HEADER, 1),
+					number(message, SPARE_BYTES_HEADER, Long.MAX_VALUE),
+					number(message, WAIT_MILLIS_HEADER, Long.MAX_VALUE));
 			case RENEW -> {
 				opened.renew();
 				yield null;

@@ -30,7 +30,12 @@ import reactor.core.scheduler.Schedulers;
 final class OpenFlux extends BaseSubscriber<Object> {
 
 	/** How many elements the service produces in advance, unless more are demanded. */
-	static final int USUAL_ELEMENTS = 64;
+	private static final int USUAL_ELEMENTS = 64;
+
+	/** How many times a small demand the service produces in advance, and up to what. */
+	private static final int BATCHES = 16;
+
+	private static final int BATCHED_ELEMENTS = 512;
 
 	/** The most elements in a page, whose first value is its source. */
 	private static final int PAGE_ELEMENTS = Arguments.MAX_VALUES - 1;
@@ -71,7 +76,7 @@ final class OpenFlux extends BaseSubscriber<Object> {
 	/** The most requests that may be open. */
 	private int window = 1;
 
-	/** The most elements that may wait. It follows the demand of the last request. */
+	/** The most elements that may wait. It follows the largest demand so far. */
 	private long capacity = USUAL_ELEMENTS;
 
 	/** The thread that is inside a request to the source. */
@@ -122,7 +127,7 @@ final class OpenFlux extends BaseSubscriber<Object> {
 				return page;
 			}
 			this.request = new PageRequest(page, demand, spareBytes);
-			this.capacity = Math.max(USUAL_ELEMENTS, Math.min(demand, PAGE_ELEMENTS));
+			this.capacity = Math.max(this.capacity, capacityFor(demand));
 			waits = this.elements.isEmpty() && !this.ended;
 			if (waits) {
 				startTimer(this::answer, Math.min(waitMillis, FluxServer.LEASE.toMillis()));
@@ -133,6 +138,15 @@ final class OpenFlux extends BaseSubscriber<Object> {
 		}
 		produceLater();
 		return page;
+	}
+
+	/**
+	 * An operator that prefetches requests a few elements at a time, and a round trip for
+	 * each such batch would take longer than its elements.
+	 */
+	private static long capacityFor(long demand) {
+		long demanded = Math.min(demand, PAGE_ELEMENTS);
+		return Math.max(demanded, Math.min(BATCHES * demanded, BATCHED_ELEMENTS));
 	}
 
 	synchronized void renew() {

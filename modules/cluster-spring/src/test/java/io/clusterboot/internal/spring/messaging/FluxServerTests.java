@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
@@ -32,9 +33,9 @@ class FluxServerTests {
 	@Test
 	void aPageGrowsWithTheDemand() throws Exception {
 		open(Flux.range(0, 10_000).map((i) -> new byte[1]));
-		assertThat(page(Map.of(FluxServer.DEMAND_HEADER, "1000"))).hasSize(64);
-		assertThat(page(Map.of(FluxServer.DEMAND_HEADER, "1000"))).hasSize(1000);
-		assertThat(page(Map.of(FluxServer.DEMAND_HEADER, "1"))).hasSize(64);
+		assertThat(Stream.of("1", "32", "8", "1000", "1000")
+			.map((demand) -> page(Map.of(FluxServer.DEMAND_HEADER, demand)).size()))
+			.containsExactly(64, 64, 512, 512, 1000);
 		this.server.close();
 	}
 
