@@ -172,7 +172,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 		}
 		beforeWrite(envelopes);
 		Envelope last = envelopes.get(envelopes.size() - 1);
-		if (last.weight() > DIRECT_WEIGHT && writesDirectly()) {
+		if (last.size() > WriteBuffer.MAX_BYTES && writesDirectly()) {
 			transmit(this.encoder.writeHead(envelopes), last.payload());
 		}
 		else {
