@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -109,7 +110,7 @@ class GrpcBeans {
 		KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
 		keys.init(store, PASSWORD.toCharArray());
 		NettyServerBuilder
-			.forAddress(new InetSocketAddress(Members.HOST, port),
+			.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
 					TlsServerCredentials.newBuilder().keyManager(keys.getKeyManagers()).build())
 			.addService(ServerServiceDefinition.builder("Catalog")
 				.addMethod(UPLOAD, ServerCalls.asyncUnaryCall((bytes, answer) -> {
