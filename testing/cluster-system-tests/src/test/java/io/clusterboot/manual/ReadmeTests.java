@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the examples in the README and the docs are copies of tested sources.
+ * Tests that the examples in the README and the docs are copies of tested sources, with
+ * the imports that they need.
  */
 class ReadmeTests {
 
@@ -26,6 +27,12 @@ class ReadmeTests {
 	private static final Pattern CODE = Pattern.compile("```(java|xml|yaml)\n");
 
 	private static final Pattern UNTESTED_JAVA = Pattern.compile("(?<!-->\n)```java\n.*");
+
+	private static final Pattern HEADER = Pattern.compile("\\A(package .*\n|import .*\n|\n)*");
+
+	private static final Pattern IMPORT = Pattern.compile("(?m)^import .*\\.(\\w+);$");
+
+	private static final Pattern NOT_CODE = Pattern.compile("\"\"\"[^\"]*\"\"\"|\"[^\"\n]*\"|//.*|/\\*(?s:.*?)\\*/");
 
 	private final String readme = read(ROOT.resolve("README.md"));
 
@@ -62,8 +69,17 @@ class ReadmeTests {
 	}
 
 	private static void assertIsInItsSource(MatchResult snippet) {
-		assertThat(normalized(read(ROOT.resolve(snippet.group(1))))).as(snippet.group(1))
-			.contains(normalized(snippet.group(2)));
+		String source = read(ROOT.resolve(snippet.group(1)));
+		String example = snippet.group(2);
+		String body = HEADER.matcher(example).replaceFirst("");
+		assertThat(normalized(source)).as(snippet.group(1)).contains(normalized(body));
+		String code = NOT_CODE.matcher(body).replaceAll("");
+		assertThat(IMPORT.matcher(example).results().map(MatchResult::group)).as("imports from %s", snippet.group(1))
+			.containsExactlyElementsOf(IMPORT.matcher(source)
+				.results()
+				.filter((line) -> Pattern.compile("(?<![\\w.])" + line.group(1) + "\\b").matcher(code).find())
+				.map(MatchResult::group)
+				.toList());
 	}
 
 	private static String normalized(String text) {
