@@ -17,7 +17,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The example of {@code docs/guides/test-with-replicas.md}.
+ * The example of {@code docs/guides/test-with-members.md}.
  */
 @Tag("slow")
 @SpringBootTest
