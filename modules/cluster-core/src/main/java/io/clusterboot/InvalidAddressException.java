@@ -13,7 +13,7 @@ public final class InvalidAddressException extends ClusterException {
 	 * @param reason what is wrong and what is expected
 	 */
 	public InvalidAddressException(String value, String reason) {
-		super("'" + value + "' is not a node address: " + reason);
+		super("'" + value + "' is not a valid address: " + reason);
 		this.value = value;
 	}
 

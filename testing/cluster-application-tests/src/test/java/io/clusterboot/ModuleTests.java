@@ -103,7 +103,7 @@ class ModuleTests {
 			.filter((access) -> (access.getTargetOwner().getSimpleName() + "." + access.getName()).matches(
 					"CompletableFuture.delayedExecutor|Executors.*Scheduled.*|(Scheduled.*Executor|VitalTimer).<init>"))
 			.map((access) -> access.getOriginOwner().getSimpleName()))
-			.as("its check must also run after the node has closed")
+			.as("its check must also run after the member has closed")
 			.isSubsetOf("CallbackThreads");
 	}
 

@@ -277,7 +277,7 @@ public final class ClusterAutoConfiguration {
 		}
 		else if (gate == null) {
 			Loggers.MEMBERSHIP.warn("The application has its own ApplicationAvailability bean. "
-					+ "A new replica that cannot reach the others becomes ready, "
+					+ "A new node that cannot reach the others becomes ready, "
 					+ "unless the readiness group includes the health indicator 'cluster'");
 		}
 	}

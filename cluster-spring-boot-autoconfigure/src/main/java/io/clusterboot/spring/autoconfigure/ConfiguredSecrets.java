@@ -28,7 +28,7 @@ final class ConfiguredSecrets {
 	static @Nullable Secrets of(ClusterProperties properties) {
 		if (properties.security().secret() != null && properties.ssl().isActive()) {
 			throw new InvalidSettingException(SECRET,
-					"a node uses either a secret or certificates. Remove it, or the properties clusterboot.ssl.*");
+					"a member uses either a secret or certificates. Remove it, or the properties clusterboot.ssl.*");
 		}
 		return of(properties.security());
 	}

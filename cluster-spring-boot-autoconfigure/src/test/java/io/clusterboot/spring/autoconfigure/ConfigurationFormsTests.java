@@ -106,7 +106,7 @@ class ConfigurationFormsTests {
 							clusterboot.roles=[web, pricing]  | has the role '[web'
 							clusterboot.seed-nodes=localhost & clusterboot.port=7 | it is this node itself, on port 7
 					'clusterboot.name=shop '          | begins or ends with a space
-							clusterboot.seed-nodes=10.0.0.5:1 | Other machines cannot reach this node
+							clusterboot.seed-nodes=10.0.0.5:1 | Other machines cannot reach this member
 							""")
 	void theStartWarnsWithTheCause(String form, String cause, CapturedOutput output) {
 		settings(form);

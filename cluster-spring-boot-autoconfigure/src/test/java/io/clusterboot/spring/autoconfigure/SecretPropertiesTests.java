@@ -109,7 +109,7 @@ class SecretPropertiesTests {
 			CapturedOutput output) {
 		start(Map.of(variable, SECRET), arguments).close();
 		assertThat(output).contains(variable + " has no effect").doesNotContain(MARK);
-		assertThat(output.getAll().contains("? This node runs unencrypted until you set CLUSTERBOOT_SECURITY_SECRET"))
+		assertThat(output.getAll().contains("? This member runs unencrypted until you set CLUSTERBOOT_SECURITY_SECRET"))
 			.isEqualTo(warns);
 	}
 

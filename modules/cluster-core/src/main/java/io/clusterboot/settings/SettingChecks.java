@@ -28,7 +28,7 @@ final class SettingChecks {
 	static void reachableAddress(String property, NodeAddress address) {
 		if (WILDCARDS.contains(address.host())) {
 			throw new InvalidSettingException(property, "'" + address.host()
-					+ "' is a wildcard that other nodes cannot dial, name the address at which they reach this node");
+					+ "' is a wildcard that other members cannot dial, name the address at which they reach this member");
 		}
 	}
 

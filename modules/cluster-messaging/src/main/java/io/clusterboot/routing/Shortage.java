@@ -160,8 +160,8 @@ final class Shortage {
 	String wanted() {
 		String where = switch (this.settings.locality()) {
 			case ANY -> "";
-			case LOCAL -> " at this node";
-			case REMOTE -> " at another node";
+			case LOCAL -> " at this member";
+			case REMOTE -> " at another member";
 		};
 		return "reachable UP or WEAKLY_UP member" + where + withRole();
 	}

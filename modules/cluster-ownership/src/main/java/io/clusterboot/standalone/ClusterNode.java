@@ -176,7 +176,7 @@ public final class ClusterNode implements AutoCloseable {
 			Thread.currentThread().interrupt();
 		}
 		catch (ExecutionException ex) {
-			throw new IllegalStateException("The shutdown of the node failed", ex.getCause());
+			throw new IllegalStateException("The shutdown of the member failed", ex.getCause());
 		}
 	}
 
@@ -303,7 +303,7 @@ public final class ClusterNode implements AutoCloseable {
 			boolean reachable = !this.settings.address().isLoopback()
 					|| !new NodeAddress(this.settings.bindHost(), this.settings.bindPort()).isLoopback();
 			if (this.secrets != null && this.tls != null) {
-				throw new InvalidSettingException("secret", "a node uses either secret(...) or tls(...)");
+				throw new InvalidSettingException("secret", "a member uses either secret(...) or tls(...)");
 			}
 			if (reachable && this.secrets == null && this.tls == null && !this.insecure) {
 				throw new InvalidSettingException("address", "other machines can reach " + this.settings.address()

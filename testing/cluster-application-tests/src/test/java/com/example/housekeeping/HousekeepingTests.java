@@ -34,7 +34,7 @@ class HousekeepingTests {
 			.run((context) -> assertThat(context.getBean(ReplicaReporter.class).report().open()).singleElement()
 				.satisfies((item) -> {
 					assertThat(item.ids()).containsExactly("job:com.example.housekeeping.Housekeeping.chargeFees");
-					assertThat(item.consequence()).isEqualTo("The @Scheduled method runs on each replica.");
+					assertThat(item.consequence()).isEqualTo("The @Scheduled method runs on each member.");
 					assertThat(item.remedy()).startsWith(
 							"Add `@OnOneMember(\"chargeFees\")` (io.clusterboot.spring.OnOneMember) to the method. Do not do");
 				}));

@@ -92,7 +92,7 @@ class ContactPointExamplesTests {
 			.run((context) -> {
 				await().atMost(Patience.LIMIT)
 					.untilAsserted(() -> assertThat(context.getBean(Cluster.class).state().blockedBy())
-						.contains("the file " + file + ": no node found"));
+						.contains("the file " + file + ": no member found"));
 				Files.write(file, List.of(address(context)));
 				awaitUp(context, 1);
 			});

@@ -118,7 +118,7 @@ class OperatorQuestionsIT {
 		((ClusterRuntime) finder.cluster).resume();
 		awaitEndpoint(finder, "/cluster", "\"contact\":\"" + lateAddress);
 		assertThat(ctl(1, finder.url(), "status")).contains("There is another cluster of this name at " + lateAddress);
-		assertThat(ctl(1, first.url() + "," + late.address(), "status")).contains("These nodes are in 2 clusters");
+		assertThat(ctl(1, first.url() + "," + late.address(), "status")).contains("These members are in 2 clusters");
 		Page page = dashboard(finder);
 		assertThat(page.locator("#foreign")).containsText(lateAddress);
 		assertThat(page.locator("#votes")).containsText("differs");

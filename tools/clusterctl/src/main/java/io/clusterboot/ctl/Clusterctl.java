@@ -93,7 +93,7 @@ public final class Clusterctl {
 		return Duration.parse((text.endsWith("d") ? "P" : "PT") + text);
 	}
 
-	@Command(description = "Shows the cluster as each of the nodes sees it, and what needs attention.")
+	@Command(description = "Shows the cluster as each of the members sees it, and what needs attention.")
 	int status() {
 		List<JsonObject> clusters = new ArrayList<>();
 		List<String> problems = new ArrayList<>();
@@ -171,7 +171,7 @@ public final class Clusterctl {
 	@Command(description = "Lists the locks and their holders, those that are held longest first.")
 	void locks() {
 		if (printOwners("locks") >= Report.MAX_LOCKS) {
-			write(this.err, List.of("The node lists only the " + Report.MAX_LOCKS + " locks that are held longest"));
+			write(this.err, List.of("The member lists only the " + Report.MAX_LOCKS + " locks that are held longest"));
 		}
 	}
 
@@ -195,7 +195,7 @@ public final class Clusterctl {
 			.map((host) -> Report.text(host, "member") + " does not answer: " + Report.text(host, "noAnswer"))
 			.distinct()
 			.toList();
-		print(array(hosts), hosts.isEmpty() ? List.of("The node knows no member that hosts entities")
+		print(array(hosts), hosts.isEmpty() ? List.of("No known member hosts entities")
 				: paragraphs(entityTables(hosts), unanswered));
 		return unanswered.isEmpty() ? 0 : CommandException.FAILED;
 	}
@@ -221,7 +221,7 @@ public final class Clusterctl {
 	}
 
 	@Command(name = "replica-report",
-			description = "Lists what is local to each replica. Exits with 1 if an item is not accepted.")
+			description = "Lists what is local to each member. Exits with 1 if an item is not accepted.")
 	int replicaReport() {
 		JsonObject report = askAny(Clusterctl::replicaReportOf);
 		List<JsonObject> open = Report.list(report, "open");
@@ -351,7 +351,7 @@ public final class Clusterctl {
 			// fails with its own reason if the endpoint is missing altogether
 			node.call("", null);
 			return new CommandException(CommandException.NO_ANSWER,
-					node.name() + " has no replica report. Ask another node");
+					node.name() + " has no replica report. Ask another member");
 		});
 	}
 
@@ -407,7 +407,7 @@ public final class Clusterctl {
 		}
 	}
 
-	@Command(description = "Takes a member out of service, and waits until it has finished its work and left.")
+	@Command(description = "Lets a member finish its work and leave, and waits until it has left.")
 	void drain(@Parameters(paramLabel = "ADDRESS") Address address, @Option(names = "--timeout", paramLabel = "TIME",
 			defaultValue = "5m", description = "Default: 5m") Duration timeout) throws InterruptedException {
 		send("drain", address);
@@ -428,7 +428,7 @@ public final class Clusterctl {
 		JsonObject explanation = read(address.text + "/why");
 		if (!hasLeft(Report.list(explanation, "history"))) {
 			throw new CommandException(CommandException.FAILED,
-					"The node did not leave, so its work may still run. " + Report.text(explanation, "answer"));
+					"The member did not leave, so its work may still run. " + Report.text(explanation, "answer"));
 		}
 		printResult(address.text + " is no longer a member");
 	}
@@ -467,7 +467,7 @@ public final class Clusterctl {
 	}
 
 	@Command(name = "take-over",
-			description = "Lets the group of the node act without the missing nodes. Use it only if they have "
+			description = "Lets the group of the addressed member act without the missing members. Use it only if they have "
 					+ "certainly ended: if they still run, jobs and locks have two owners.")
 	void takeOver() {
 		firstNode().call("", command("take-over"));
@@ -597,7 +597,7 @@ public final class Clusterctl {
 		List<String> output = this.json ? List.of(json.toString()) : lines;
 		write(this.out, output);
 		if (output.stream().anyMatch((line) -> line.contains(Report.HIDDEN))) {
-			write(this.err, List.of("The node hides the values of the application. To see them, log in with --user, "
+			write(this.err, List.of("The member hides the values of the application. To see them, log in with --user, "
 					+ "ask the cluster port with its secret or a certificate, "
 					+ "or set management.endpoint.cluster.show-values=always if only operators reach the endpoint"));
 		}

@@ -51,7 +51,7 @@ final class ConnectionOptions {
 	private @Nullable String key;
 
 	@Option(names = "--peer-name", paramLabel = "NAME", scope = ScopeType.INHERIT,
-			description = "The name in the certificate of the node, if it is not its host.")
+			description = "The name in the certificate of the member, if it is not its host.")
 	private @Nullable String peerName;
 
 	@Mixin

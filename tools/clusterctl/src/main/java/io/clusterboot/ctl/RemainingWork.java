@@ -38,7 +38,7 @@ final class RemainingWork {
 		}
 		add(work, "locks", ownedBy(member, locks));
 		if (locks.size() >= Report.MAX_LOCKS) {
-			work.add("any locks beyond the " + Report.MAX_LOCKS + " that the node lists");
+			work.add("any locks beyond the " + Report.MAX_LOCKS + " that the member lists");
 		}
 		return work.isEmpty() ? "the shutdown delay or the other members; it has no singleton and no lock"
 				: String.join("; ", work);
@@ -54,7 +54,7 @@ final class RemainingWork {
 			.toList();
 		for (JsonObject type : types) {
 			if (type.has("noAnswer")) {
-				work.add("any shards of entities, which the node does not know");
+				work.add("any shards of entities, which the member does not know");
 				return;
 			}
 			int shards = type.get("shards").getAsInt();

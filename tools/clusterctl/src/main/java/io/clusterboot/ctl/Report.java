@@ -130,10 +130,10 @@ final class Report {
 					+ text(other, "contact") + ", with id " + text(other, "clusterId")));
 		}
 		if (distinct(clusters, "clusterId") > 1) {
-			problems.add("These nodes are in " + distinct(clusters, "clusterId") + " clusters");
+			problems.add("These members are in " + distinct(clusters, "clusterId") + " clusters");
 		}
 		else if (distinct(clusters, "leader") > 1) {
-			problems.add("These nodes have " + distinct(clusters, "leader") + " leaders");
+			problems.add("These members have " + distinct(clusters, "leader") + " leaders");
 		}
 		return problems;
 	}

@@ -40,7 +40,7 @@ final class ServiceReport {
 			}
 		}
 		rows.sort(Comparator.comparing((row) -> row.get("name").getAsString()));
-		return rows.isEmpty() ? List.of("The node knows no handlers")
+		return rows.isEmpty() ? List.of("The member knows no handlers")
 				: Report.table(rows, "handler", "kind", "available", "waiting", "unavailable");
 	}
 

@@ -131,7 +131,7 @@ class ClusterctlTests {
 	void statusFailsIfNodesHaveDifferentLeaders() {
 		this.answers.add(CLUSTER.replace("a:1", "b:1"));
 		assertThat(run("status -n " + url())).isEqualTo(1);
-		assertThat(this.out.toString()).contains("These nodes have 2 leaders");
+		assertThat(this.out.toString()).contains("These members have 2 leaders");
 	}
 
 	@Test

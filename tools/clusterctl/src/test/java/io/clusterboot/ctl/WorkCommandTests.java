@@ -306,7 +306,7 @@ class WorkCommandTests {
 			"shards": 3, "instances": 0 | 'bill'; 3 shards of 'Room'
 			"shards": 0, "instances": 1 | 'bill'; interrupted entities of 'Room'
 			"shards": 0, "instances": 0 | 'bill'
-			"noAnswer": "timed out"     | 'bill'; any shards of entities, which the node does not know
+			"noAnswer": "timed out"     | 'bill'; any shards of entities, which the member does not know
 			""")
 	void drainNamesTheShardsOfAHost(String figures, String work) {
 		this.answers.put("", CLUSTER.formatted("")

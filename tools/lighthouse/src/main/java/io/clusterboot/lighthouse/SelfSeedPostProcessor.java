@@ -32,7 +32,7 @@ class SelfSeedPostProcessor implements BeanPostProcessor {
 		List<NodeAddress> seeds = settings.seedNodes();
 		if (self.port() == 0) {
 			logger.warn(
-					"clusterboot.port is 0: this lighthouse is not a seed node, because other nodes cannot know its port. "
+					"clusterboot.port is 0: this lighthouse is not a seed node, because other members cannot know its port. "
 							+ "Set a fixed port");
 			return settings;
 		}

@@ -51,7 +51,7 @@ public record Survey(ClusterState state, @Nullable Messenger messenger, UnaryOpe
 		List<CompletableFuture<List<T>>> answers = this.state.members().stream().filter(members).map((member) -> {
 			if (this.messenger == null || !member.reachable()) {
 				return CompletableFuture.completedFuture(unanswered.apply(member, (this.messenger == null)
-						? "this node has no messaging. Ask another one" : "it is unreachable"));
+						? "this member has no messaging. Ask another one" : "it is unreachable"));
 			}
 			return ask.apply(member, this.messenger)
 				.exceptionally((failure) -> unanswered.apply(member, reason(failure)))

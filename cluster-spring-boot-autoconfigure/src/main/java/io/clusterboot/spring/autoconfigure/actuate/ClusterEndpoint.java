@@ -368,7 +368,7 @@ public class ClusterEndpoint {
 		}
 		if (this.jobs == null) {
 			throw new JobCommandException(JobCommandException.Reason.REFUSED,
-					"This node has no messaging, so it knows no jobs. Send the command to another one");
+					"This member has no messaging, so it knows no jobs. Send the command to another one");
 		}
 		await(this.jobs.execute(command, job), JOB_COMMAND_TIMEOUT);
 	}
@@ -386,7 +386,7 @@ public class ClusterEndpoint {
 		Member member = this.cluster.state().member(address).orElseThrow(() -> new NoSuchMemberException(address));
 		if (this.messenger == null) {
 			throw new InvalidEndpointRequestException("Cannot drain " + address,
-					"This node has no messaging. Use 'leave'");
+					"This member has no messaging. Use 'leave'");
 		}
 		await(this.messenger.ask(member.id(), DefaultOwnership.DRAIN_HANDLER, "", Map.of(), String.class,
 				DRAIN_REQUEST_TIMEOUT));
@@ -396,7 +396,7 @@ public class ClusterEndpoint {
 		Member member = this.cluster.state().member(address).orElseThrow(() -> new NoSuchMemberException(address));
 		if (this.messenger == null) {
 			throw new InvalidEndpointRequestException("Cannot change the standby of " + address,
-					"This node has no messaging");
+					"This member has no messaging");
 		}
 		await(this.messenger.ask(member.id(), DefaultOwnership.STANDBY_HANDLER, String.valueOf(standby), Map.of(),
 				String.class, DRAIN_REQUEST_TIMEOUT));
@@ -433,7 +433,7 @@ public class ClusterEndpoint {
 			throw new CompletionException("Interrupted while waiting for the command", ex);
 		}
 		catch (TimeoutException ex) {
-			throw new CompletionException("The node did not accept the command within " + timeout.toSeconds() + " s",
+			throw new CompletionException("The member did not accept the command within " + timeout.toSeconds() + " s",
 					ex);
 		}
 		catch (ExecutionException ex) {

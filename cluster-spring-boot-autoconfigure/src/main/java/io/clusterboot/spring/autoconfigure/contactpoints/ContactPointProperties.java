@@ -64,7 +64,7 @@ public record ContactPointProperties(@DefaultValue("true") boolean enabled, @Nul
 		int port = (this.port != null) ? this.port : ownPort;
 		if (port < 1 || port > 65535) {
 			throw new InvalidSettingException("clusterboot.contact-points.port",
-					"must be the cluster port of the other nodes, between 1 and 65535");
+					"must be the cluster port of the other members, between 1 and 65535");
 		}
 		return port;
 	}

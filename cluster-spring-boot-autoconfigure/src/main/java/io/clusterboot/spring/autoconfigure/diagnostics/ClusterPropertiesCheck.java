@@ -149,7 +149,7 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 		if (!declared
 				&& names.stream().map(Object::toString).anyMatch(SEED_NODES_WITH_WRONG_PREFIX.asMatchPredicate())) {
 			throw new InvalidSettingException("cluster.seed-nodes",
-					"has no effect, so each replica would be a cluster of its own. Rename the prefix of all "
+					"has no effect, so each node would be a cluster of its own. Rename the prefix of all "
 							+ "properties of Cluster Boot to clusterboot, or CLUSTERBOOT_ in environment variables. "
 							+ "If this property is meant for other software, set clusterboot.enabled=true");
 		}

@@ -17,11 +17,11 @@ class InsecureClusterFailureAnalyzer extends AbstractFailureAnalyzer<InsecureClu
 		String description = """
 				The cluster could not start. %s '%s', which other machines can reach, but TLS is not configured. \
 				Any process that can reach the port could join the cluster and remove members."""
-			.formatted(cause.getProperty() + (listed ? " lists this node as" : " is"), cause.getHost());
+			.formatted(cause.getProperty() + (listed ? " lists this member as" : " is"), cause.getHost());
 		String action = """
 				Choose one of these options:
 
-				    - Set clusterboot.security.secret to the same secret on all nodes. %s
+				    - Set clusterboot.security.secret to the same secret on all members. %s
 				    - To use certificates, configure an SSL bundle and set clusterboot.ssl.bundle to its name.
 				    - If you trust the network, set clusterboot.security.insecure=true.
 				    - If all members run on this machine, %s.""".formatted(SharedSecret.HOW_TO_CREATE,

@@ -26,7 +26,7 @@ class InvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<InvalidSetti
 
 	private static final Map<String, String> ACTIONS = Map.of("clusterboot.quorum.mode",
 			"For clusterboot.quorum.mode=witness, add spring-boot-starter-jdbc and configure the DataSource of a "
-					+ "PostgreSQL, MariaDB or MySQL server that all nodes share, or declare a bean of type io.clusterboot.LeaseStore. If there are several "
+					+ "PostgreSQL, MariaDB or MySQL server that all members share, or declare a bean of type io.clusterboot.LeaseStore. If there are several "
 					+ "DataSources, mark one as @Primary or @WitnessDataSource. With R2DBC, Spring Boot creates no DataSource, so declare one "
 					+ "with @WitnessDataSource. On Kubernetes, set clusterboot.kubernetes.lease=true. "
 					+ "Without a witness, set clusterboot.quorum.mode=seeds, and list three nodes in clusterboot.seed-nodes.",
@@ -35,16 +35,16 @@ class InvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<InvalidSetti
 					+ "or list nodes with fixed addresses in clusterboot.seed-nodes. If both sides of a split may "
 					+ "have a leader and run singletons, set clusterboot.quorum.mode=none.",
 			"clusterboot.contact-points.jdbc",
-			"Configure the DataSource of a PostgreSQL, MariaDB or MySQL server that all nodes share. If its user may "
+			"Configure the DataSource of a PostgreSQL, MariaDB or MySQL server that all members share. If its user may "
 					+ "not create tables, run the statements above in a migration, and grant the privileges. Without "
 					+ "such a database, remove the property, and list three nodes in clusterboot.seed-nodes. On Kubernetes, "
 					+ "set clusterboot.contact-points.dns-name, clusterboot.kubernetes.lease=true and "
 					+ "clusterboot.quorum.mode=witness instead. "
-					+ "To run a single node, as in development, set clusterboot.contact-points.jdbc=false.",
+					+ "To run a single member, as in development, set clusterboot.contact-points.jdbc=false.",
 			"clusterboot.host",
 			"Set clusterboot.host to a host name or an IP address of this machine that the other members can reach. "
 					+ "To listen on all interfaces, use clusterboot.bind-host instead.",
-			"clusterboot.seed-nodes", "Set clusterboot.seed-nodes to addresses (host:port) that each lead to one node.",
+			"clusterboot.seed-nodes", "Set clusterboot.seed-nodes to addresses (host:port) that each lead to one process.",
 			"clusterboot.ssl.bundle",
 			"Configure an SSL bundle with a key store and a trust store, for example with the properties "
 					+ "spring.ssl.bundle.pem.*, and set clusterboot.ssl.bundle to its name.");

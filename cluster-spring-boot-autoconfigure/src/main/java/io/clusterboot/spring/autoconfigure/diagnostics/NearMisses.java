@@ -75,8 +75,8 @@ final class NearMisses {
 		checkMissingPorts(seedNodes, binder);
 		String name = binder.bind("clusterboot.name", String.class).orElse("");
 		if (!name.equals(name.strip())) {
-			Loggers.MEMBERSHIP.warn("clusterboot.name '{}' begins or ends with a space. This node joins only nodes "
-					+ "whose name has the same spaces. To remove them, stop all nodes first", name);
+			Loggers.MEMBERSHIP.warn("clusterboot.name '{}' begins or ends with a space. This node joins only members "
+					+ "whose name has the same spaces. To remove them, stop all members first", name);
 		}
 	}
 
@@ -91,7 +91,7 @@ final class NearMisses {
 			if (!port.equals(defaultPort) && LOOPBACK_WITHOUT_PORT.matcher(seed.strip()).matches()) {
 				Loggers.MEMBERSHIP.warn(
 						"The seed node {} has no port, so it is this node itself, on port {}. "
-								+ "To join other replicas on this machine, list them with their ports",
+								+ "To join other members on this machine, list them with their ports",
 						seed.strip(), port);
 			}
 		}
@@ -112,7 +112,7 @@ final class NearMisses {
 		if (!service && !isUsedInPlaceholder(name)) {
 			boolean unprotected = name.toUpperCase(Locale.ROOT).contains("SECRET") && !usesTls();
 			Loggers.MEMBERSHIP.warn("{} has no effect on the cluster. {}{}", name, hint,
-					unprotected ? " This node runs unencrypted until you set CLUSTERBOOT_SECURITY_SECRET" : "");
+					unprotected ? " This member runs unencrypted until you set CLUSTERBOOT_SECURITY_SECRET" : "");
 		}
 	}
 

@@ -17,7 +17,7 @@ final class RemovedPropertiesCheck implements ApplicationContextInitializer<Conf
 
 	/** What to do, for each property. */
 	private static final Map<String, String> REMEDIES = Map.of("clusterboot.shutdown-timeout",
-			"Set clusterboot.leave-timeout for the steps of the node itself, "
+			"Set clusterboot.leave-timeout for the steps of leaving the cluster, "
 					+ "and clusterboot.shutdown-work-timeout for running work",
 			"clusterboot.events.strict-content",
 			"Delete it, because an event that would arrive changed is always refused",

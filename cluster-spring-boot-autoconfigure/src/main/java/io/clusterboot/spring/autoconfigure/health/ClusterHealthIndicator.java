@@ -112,10 +112,10 @@ public class ClusterHealthIndicator extends AbstractHealthIndicator {
 
 	private static String reasonNotPrimary(Group group) {
 		if (group.voters().isEmpty()) {
-			return "This node serves without a leader: the witness does not vote for this group";
+			return "This member serves without a leader: the witness does not vote for this group";
 		}
 		int here = group.voters().size() - group.missingVoters().size();
-		return "This node serves without a leader: " + here + " of " + group.voters().size() + " seed nodes "
+		return "This member serves without a leader: " + here + " of " + group.voters().size() + " seed nodes "
 				+ ((here == 1) ? "is" : "are") + " in this group";
 	}
 

@@ -70,7 +70,7 @@ public final class JdbcLeaseStoreAutoConfiguration {
 			// Running nodes may use the database, and two witnesses allow two leaders.
 			Loggers.MEMBERSHIP.warn("Ignoring a property that ahead-of-time processing has fixed: "
 					+ "clusterboot.kubernetes.lease=true. The database stays the witness. Remove the property, "
-					+ "or also set it at build time and stop all nodes before you deploy that build");
+					+ "or also set it at build time and stop all members before you deploy that build");
 		}
 		return new JdbcLeaseStore(new LeaseTable(connections));
 	}

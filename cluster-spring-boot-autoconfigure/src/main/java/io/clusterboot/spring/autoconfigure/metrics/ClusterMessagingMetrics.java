@@ -58,7 +58,7 @@ public class ClusterMessagingMetrics implements MeterBinder {
 		TimeGauge
 			.builder("clusterboot.load.queue.delay", this.load, TimeUnit.MICROSECONDS,
 					(latest) -> latest.get().queueDelayMicros())
-			.description("Time that messages wait for their handler on this node, smoothed")
+			.description("Time that messages wait for their handler on this member, smoothed")
 			.register(registry);
 	}
 

@@ -40,13 +40,13 @@ public class ClusterMetrics implements MeterBinder {
 			.description("1 if all reachable members have seen the current state, else 0")
 			.register(registry);
 		Gauge.builder("clusterboot.primary", this.cluster, (cluster) -> cluster.isPrimary() ? 1 : 0)
-			.description("1 if this node belongs to the primary group, else 0")
+			.description("1 if this member belongs to the primary group, else 0")
 			.register(registry);
 		Gauge.builder("clusterboot.keys.waiting", this.cluster, (cluster) -> cluster.state().keysWait() ? 1 : 0)
 			.description("1 if singletons and locks wait for missing seed nodes although there is a leader, else 0")
 			.register(registry);
 		Gauge.builder("clusterboot.leader", this.cluster, (cluster) -> cluster.isLeader() ? 1 : 0)
-			.description("1 if this node is the leader, else 0")
+			.description("1 if this member is the leader, else 0")
 			.register(registry);
 	}
 

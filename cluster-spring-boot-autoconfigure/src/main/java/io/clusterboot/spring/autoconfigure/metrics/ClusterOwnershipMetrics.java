@@ -26,17 +26,17 @@ final class ClusterOwnershipMetrics implements MeterBinder {
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		Gauge.builder("clusterboot.singletons", this.ownership, (singletons) -> singletons.owned().size())
-			.description("Singletons that this node runs")
+			.description("Singletons that this member runs")
 			.baseUnit("singletons")
 			.register(registry);
 		Gauge.builder("clusterboot.locks.held", this.locks, DefaultClusterLocks::held)
-			.description("Locks that this node holds")
+			.description("Locks that this member holds")
 			.baseUnit("locks")
 			.register(registry);
 		FunctionTimer
 			.builder("clusterboot.locks.wait", this.locks, DefaultClusterLocks::attempts,
 					DefaultClusterLocks::waitNanos, TimeUnit.NANOSECONDS)
-			.description("Time that threads of this node wait for locks")
+			.description("Time that threads of this member wait for locks")
 			.register(registry);
 	}
 

@@ -63,20 +63,20 @@ final class ClusterRuntimeMetrics implements MeterBinder {
 		this.cluster.addMonitor(meters);
 		Gauge
 			.builder("clusterboot.uncallable", this.cluster, (cluster) -> ClusterRuntime.uncallableFrom(cluster).size())
-			.description("Reachable members to which this node cannot connect for messages")
+			.description("Reachable members to which this member cannot connect for messages")
 			.register(registry);
 		Problems problems = NodeServices.of(this.cluster).problems();
 		problems.observeKinds((type) -> Gauge
 			.builder("clusterboot.problems", problems,
 					(all) -> all.current().stream().filter((problem) -> problem.type().equals(type)).count())
-			.description("Problems of this node")
+			.description("Problems of this member")
 			.tag("type", Finding.nameOf(type.name()))
 			.register(registry));
 		if (this.transport != null && this.transport.certificateExpiry() != null) {
 			TimeGauge
 				.builder("clusterboot.certificate.expiry", this.transport, TimeUnit.SECONDS,
 						ClusterRuntimeMetrics::secondsUntilExpiry)
-				.description("Time until the certificate of this node expires")
+				.description("Time until the certificate of this member expires")
 				.register(registry);
 		}
 	}
@@ -106,13 +106,13 @@ final class ClusterRuntimeMetrics implements MeterBinder {
 
 		private Meters(MeterRegistry registry, ClusterState state) {
 			this.info = MultiGauge.builder("clusterboot.node")
-				.description("Always 1, with the status, cluster and leader of this node as tags")
+				.description("Always 1, with the status, cluster and leader of this member as tags")
 				.register(registry);
 			this.events = Counter.builder("clusterboot.events")
-				.description("Cluster events at this node")
+				.description("Cluster events at this member")
 				.withRegistry(registry);
 			this.rejections = Counter.builder("clusterboot.joins.rejected")
-				.description("Attempts of other nodes to join that this node has rejected")
+				.description("Attempts of other nodes to join that this member has rejected")
 				.withRegistry(registry);
 			this.sent = frames("sent", registry);
 			this.received = frames("received", registry);

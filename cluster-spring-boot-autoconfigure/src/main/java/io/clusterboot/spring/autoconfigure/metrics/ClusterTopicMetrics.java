@@ -38,15 +38,15 @@ final class ClusterTopicMetrics implements MeterBinder {
 
 		void register() {
 			counter("published", BaseUnits.MESSAGES, TopicStatistics::published,
-					"Messages that this node has published");
+					"Messages that this member has published");
 			counter("received", BaseUnits.MESSAGES, TopicStatistics::received, "Messages passed to the listeners");
 			counter("gaps", null, TopicStatistics::gaps, "Possible losses of which the listeners were notified");
 			counter("skipped", BaseUnits.MESSAGES, TopicStatistics::skipped, "Messages of unknown types");
 			counter("failed", null, TopicStatistics::failed, "Calls of listeners that threw an exception");
 			gauge("retained", BaseUnits.BYTES, TopicStatistics::retainedBytes,
-					"Size of the published messages that this node retains");
+					"Size of the published messages that this member retains");
 			gauge("lagging", "members", TopicStatistics::laggingMembers,
-					"Members that are too slow for this node to wait for them");
+					"Members that are too slow for this member to wait for them");
 			TimeGauge
 				.builder(PREFIX + "behind", this.topic, TimeUnit.MILLISECONDS,
 						(opened) -> (double) opened.statistics().behind().toMillis())

@@ -48,7 +48,7 @@ class ExplanationDescriptorTests {
 		ClusterState state = FakeCluster.state(1, FakeCluster.member(7946, MemberStatus.UP), other);
 		List<UncallableMember> uncallable = List.of(new UncallableMember(other.id(), Instant.EPOCH, "timed out"));
 		assertThat(ExplanationDescriptor.of(other.address(), state, List.of(), uncallable).answer())
-			.contains("with status UP. This node cannot connect to 127.0.0.1:7947", "timed out");
+			.contains("with status UP. This member cannot connect to 127.0.0.1:7947", "timed out");
 		assertThat(ExplanationDescriptor.of(FakeCluster.SELF, state, List.of(), uncallable).answer())
 			.doesNotContain("cannot connect");
 		assertThat(ExplanationDescriptor

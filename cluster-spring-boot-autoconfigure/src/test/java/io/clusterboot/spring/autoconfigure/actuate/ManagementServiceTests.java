@@ -66,14 +66,14 @@ class ManagementServiceTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"',
 			textBlock = """
-					127.0.0.1:7947   | drain     | 400 | Cannot drain 127.0.0.1:7947: This node has no messaging. Use 'leave'
+					127.0.0.1:7947   | drain     | 400 | Cannot drain 127.0.0.1:7947: This member has no messaging. Use 'leave'
 					127.0.0.1:7950   | down      | 404 | No member of the cluster is at 127.0.0.1:7950
 					127.0.0.1:7947   | take-over | 400 | Unknown operation 'take-over': The operation must be 'drain', 'leave', 'down', 'activate' or 'standby'
 					127.0.0.1:7947   | DOWN      | 400 | Unknown operation 'DOWN': The operation must be 'drain', 'leave', 'down', 'activate' or 'standby'
 					history          | explode   | 400 | Invalid address 'history': The address must have the form host:port
 					127.0.0.1:7947/x | down      | 400 | Invalid address '127.0.0.1:7947/x': The address must have the form host:port
 					""               | move      | 400 | Cannot move the singleton 'report': 'singleton' must be its name, and 'to' the address of a member in the form host:port
-					""               | run       | 409 | This node has no messaging, so it knows no jobs. Send the command to another one
+					""               | run       | 409 | This member has no messaging, so it knows no jobs. Send the command to another one
 					""               | down      | 400 | Unknown operation 'down': The operation must be 'take-over', 'move', 'run', 'pause' or 'resume'; 'leave' and 'down' require the address of a member in the path
 					""")
 	void rejectsACommand(String path, String operation, int status, String message) {

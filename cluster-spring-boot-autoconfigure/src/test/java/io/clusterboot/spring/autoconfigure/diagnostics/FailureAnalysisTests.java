@@ -42,7 +42,7 @@ class FailureAnalysisTests {
 			.contains("Property: clusterboot.seed-nodes[1]")
 			.contains("Value: \"http://10.0.0.6\"")
 			.contains("Origin: \"clusterboot.seed-nodes[1]\" from property source \"commandLineArgs\"")
-			.contains("Reason: 'http://10.0.0.6' is not a node address: it is a URL")
+			.contains("Reason: 'http://10.0.0.6' is not a member address: it is a URL")
 			.contains("Write the address as host:port");
 	}
 
@@ -59,7 +59,7 @@ class FailureAnalysisTests {
 		failToStart(Application.class, "--clusterboot.seed-nodes=0.0.0.0:7946");
 		assertThat(output).contains("Property: clusterboot.seed-nodes")
 			.contains("Value: \"0.0.0.0:7946\"")
-			.contains("is a wildcard that other nodes cannot dial")
+			.contains("is a wildcard that other members cannot dial")
 			.contains("Set clusterboot.seed-nodes to addresses (host:port)");
 	}
 
@@ -133,7 +133,7 @@ class FailureAnalysisTests {
 		failToStart(LeaselessApplication.class, "--clusterboot.quorum.mode=witness", "--clusterboot.port=0");
 		assertThat(output).contains("Property: clusterboot.quorum.mode")
 			.contains("Value: \"witness\"")
-			.contains("Reason: witness needs a lease store that all nodes share, and there is none")
+			.contains("Reason: witness needs a lease store that all members share, and there is none")
 			.contains("spring-boot-starter-jdbc")
 			.contains("a bean of type io.clusterboot.LeaseStore")
 			.contains("With R2DBC")

@@ -77,7 +77,7 @@ class ClusterHealthContributorAutoConfigurationTests {
 		Health health = health(FakeCluster.withGroup(state, new Group(false, List.of(here, missing), null, Map.of())));
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails()).containsEntry("primary", false)
-			.containsEntry("reason", "This node serves without a leader: 1 of 2 seed nodes is in this group");
+			.containsEntry("reason", "This member serves without a leader: 1 of 2 seed nodes is in this group");
 	}
 
 	@Test

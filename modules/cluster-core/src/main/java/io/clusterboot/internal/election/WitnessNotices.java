@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The log lines about the witness. */
 public final class WitnessNotices {
 
-	private static final String CANNOT_JOIN = "this group cannot join it: check that the nodes reach each other, and "
+	private static final String CANNOT_JOIN = "this group cannot join it: check that the members reach each other, and "
 			+ "have the same secret or trust each other's certificates";
 
 	static final String ELSEWHERE_WITH_SEED_NODES = "The witness votes for another group. "
@@ -20,12 +20,12 @@ public final class WitnessNotices {
 
 	static final String BACK = "The witness answers again";
 
-	static final String OFFERED = "This node offers its lease at the witness to other members, because most of them "
+	static final String OFFERED = "This member offers its lease at the witness to other members, because most of them "
 			+ "do not answer. It stays the leader unless one of them takes the lease. "
 			+ "Check whether they have crashed, are cut off or are paused. If such pauses are normal, "
-			+ "raise clusterboot.timeout-factor on all nodes";
+			+ "raise clusterboot.timeout-factor on all members";
 
-	static final String REFUSED = "This node no longer holds the lease at the witness: the lease has another "
+	static final String REFUSED = "This member no longer holds the lease at the witness: the lease has another "
 			+ "holder, or was deleted. Jobs and locks wait until there is a leader. "
 			+ "If none follows within seconds, check the witness and the network";
 
@@ -45,11 +45,11 @@ public final class WitnessNotices {
 	}
 
 	static String lapsed(List<NodeId> silentDeputies) {
-		return "This node no longer holds the lease at the witness: it was not renewed in time"
+		return "This member no longer holds the lease at the witness: it was not renewed in time"
 				+ (silentDeputies.isEmpty() ? ""
 						: ", and the deputies " + silentDeputies + " have not confirmed this leader")
 				+ ". Jobs and locks wait until a member takes the lease. If none does within seconds, check the witness "
-				+ "and the network. If long pauses are normal here, raise clusterboot.timeout-factor on all nodes";
+				+ "and the network. If long pauses are normal here, raise clusterboot.timeout-factor on all members";
 	}
 
 	/** Returns why there is no agreement while the witness may not vote. */
@@ -67,7 +67,7 @@ public final class WitnessNotices {
 		}
 		return "The witness does not answer: " + failure.reason()
 				+ ". This group has no leader until it is back. Another group may still have one, so use the take-over "
-				+ "operation only if all nodes outside this group have ended";
+				+ "operation only if all members outside this group have ended";
 	}
 
 	static String silentWithSeedNodes(LeaseResult.Failed failure) {
@@ -76,7 +76,7 @@ public final class WitnessNotices {
 		}
 		return "The witness does not answer while a seed node is missing: " + failure.reason()
 				+ ". There is no leader until one of them is back or you use the take-over operation. "
-				+ "Use that operation only if all nodes outside this group have ended";
+				+ "Use that operation only if all members outside this group have ended";
 	}
 
 	static String bridged(LeaseResult.Failed failure, long millis, boolean hasDeputies) {

@@ -20,7 +20,7 @@ public record ShutdownStep(ShutdownStage stage, Supplier<CompletableFuture<Void>
 		Consumer<Throwable> onFailure) {
 
 	public static void warnFailed(Throwable failure) {
-		Loggers.MEMBERSHIP.warn("Could not take this node out of service in order. Stop its process", failure);
+		Loggers.MEMBERSHIP.warn("Could not shut this member down gracefully. Stop its process", failure);
 	}
 
 	/** Returns a copy, so that a timeout does not complete the future of the action. */

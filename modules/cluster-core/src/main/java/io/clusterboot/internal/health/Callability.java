@@ -159,8 +159,8 @@ public final class Callability implements NodeMonitor {
 		boolean answered = failure.answered;
 		boolean over = answered || !shouldAnswer(failure.member, state);
 		if (over && failure.warningRound > 0) {
-			actions.add(() -> this.logger.info(answered ? "This node can connect to {} again"
-					: "This node no longer tries to connect to {}: that member leaves, is unreachable or is gone",
+			actions.add(() -> this.logger.info(answered ? "This member can connect to {} again"
+					: "This member no longer tries to connect to {}: it is leaving, is unreachable or is gone",
 					failure.member.address()));
 		}
 		return over;

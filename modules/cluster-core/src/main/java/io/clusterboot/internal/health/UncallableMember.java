@@ -25,7 +25,7 @@ public record UncallableMember(NodeId member, Instant since, String cause, Strin
 
 	/** Returns the fault, its cause and the remedy. */
 	public String describe() {
-		return "This node cannot connect to " + this.member.address() + ", although that member is reachable: "
+		return "This member cannot connect to " + this.member.address() + ", although that member is reachable: "
 				+ this.cause + ". Messages to it fail, and so do locks and jobs here while it is the leader. "
 				+ this.advice;
 	}

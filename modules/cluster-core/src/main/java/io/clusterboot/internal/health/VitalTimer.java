@@ -59,7 +59,7 @@ public final class VitalTimer extends ScheduledThreadPoolExecutor {
 				watchdog.onWork();
 			}
 			Loggers.MEMBERSHIP.error(
-					"A task of the thread '{}' failed. This node no longer works reliably. "
+					"A task of the thread '{}' failed. This member no longer works reliably. "
 							+ "Restart the application, and report a bug unless the cause is an OutOfMemoryError",
 					this.name, failure);
 		}

@@ -193,7 +193,7 @@ public final class Watchdog implements AutoCloseable {
 	private void checkThread(BooleanSupplier dead, String name) {
 		if (dead.getAsBoolean()) {
 			String message = "Thread died: '" + name
-					+ "'. This node no longer works, so liveness fails. Restart the application";
+					+ "'. This member no longer works, so liveness fails. Restart the application";
 			this.deadThreads.add(new Problem(Problem.Type.DEAD_THREAD, message));
 			this.threads.remove(dead);
 			Loggers.MEMBERSHIP.error(message);

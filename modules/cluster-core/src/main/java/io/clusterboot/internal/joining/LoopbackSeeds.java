@@ -39,12 +39,12 @@ public final class LoopbackSeeds {
 		String cause = settings.seedNodes().isEmpty() ? "there are no seed nodes and no contact points"
 				: "the seed nodes " + settings.seedNodes() + " are all on loopback";
 		throw new InvalidSettingException("clusterboot.seed-nodes",
-				cause + ", so each replica on " + platform + " would be a cluster of its own"
+				cause + ", so each node on " + platform + " would be a cluster of its own"
 						+ (hasAllVotes(settings) ? ", and run each job" : "")
-						+ ". List addresses that all replicas reach, or set clusterboot.seed-nodes= (empty) and "
+						+ ". List addresses that all members reach, or set clusterboot.seed-nodes= (empty) and "
 						+ "clusterboot.contact-points.jdbc=true, each with clusterboot.security.secret. "
 						+ "In a development container, set spring.main.cloud-platform=none. "
-						+ "If two replicas never run at once, not even in an update, set clusterboot.quorum.mode=none");
+						+ "If two members never run at once, not even in an update, set clusterboot.quorum.mode=none");
 	}
 
 	/**

@@ -40,7 +40,7 @@ final class Commands {
 		}
 		if (command instanceof Input.DownMember down) {
 			if (member != null && member.leadership.primarySince() == Long.MAX_VALUE) {
-				return new NotPrimaryException("Only the primary group can remove members, and this node is not "
+				return new NotPrimaryException("Only the primary group can remove members, and this member is not "
 						+ "in it. If the missing seed nodes have stopped permanently, use the take-over "
 						+ "operation first");
 			}

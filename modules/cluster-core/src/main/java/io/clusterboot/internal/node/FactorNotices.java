@@ -77,12 +77,12 @@ final class FactorNotices {
 			.map(NodeId::address)
 			.toList();
 		this.membership.notice(Output.Severity.WARN, "timeout-factor",
-				"The members have different values of clusterboot.timeout-factor: this node has "
+				"The members have different values of clusterboot.timeout-factor: this member has "
 						+ this.settings.timeoutFactor() + ", but jobs, locks and entities use the smallest one, "
 						+ this.membership.commonTimeoutFactor() + ". It is lower on " + lower.size() + " of "
 						+ this.membership.live().size() + " members, such as "
 						+ lower.stream().limit(NAMED_MEMBERS).toList()
-						+ ". Set the same value on all nodes, including lighthouses");
+						+ ". Set the same value on all members, including lighthouses");
 	}
 
 	/** Whether another member has a lower factor. */

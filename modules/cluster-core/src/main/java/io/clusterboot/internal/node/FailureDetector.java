@@ -160,7 +160,7 @@ final class FailureDetector {
 				boolean keepsInquiry = (subject.refuses() && !stoodStill) || now - pause >= confirmAt(subject);
 				subject.excludePause(pause, keepsInquiry, now);
 			}
-			this.membership.notice(Output.Severity.DEBUG, "pause", "This node was paused for " + pause + " ms");
+			this.membership.notice(Output.Severity.DEBUG, "pause", "This member was paused for " + pause + " ms");
 		}
 	}
 

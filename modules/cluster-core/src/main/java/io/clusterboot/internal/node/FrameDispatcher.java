@@ -254,7 +254,7 @@ final class FrameDispatcher implements Frame.Visitor<Link> {
 		if (reason == Disconnect.SECURITY || reason == Disconnect.PROTOCOL) {
 			this.membership.notice(Output.Severity.WARN, "link",
 					"Connection to " + link.peer.address() + " failed: " + detail + ". Retrying. "
-							+ "If this repeats, compare the TLS settings and the releases of the two nodes");
+							+ "If this repeats, compare the TLS settings and the releases of the two members");
 		}
 		this.links.retry(link, reason, wasOpen, now);
 		if (wasOpen) {

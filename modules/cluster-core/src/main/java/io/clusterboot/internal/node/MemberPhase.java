@@ -230,7 +230,7 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 			this.keys.end(this.now);
 			this.election.release(this.now);
 			this.gossiper.flushAll();
-			this.links.closeAll("this node is stopping");
+			this.links.closeAll("this member is stopping");
 		}
 		else {
 			this.gossiper.flush(this.now);

@@ -482,7 +482,7 @@ final class Membership implements LocalMembership {
 	void checkFingerprint() {
 		if (!this.tables.members().isConsistent()) {
 			notice(Output.Severity.WARN, "fingerprint",
-					"The fingerprint of the members table is wrong. Restart this node and report a bug");
+					"The fingerprint of the members table is wrong. Restart this member and report a bug");
 		}
 	}
 

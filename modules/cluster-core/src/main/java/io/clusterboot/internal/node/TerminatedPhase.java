@@ -22,7 +22,7 @@ record TerminatedPhase(NodeAddress address, Consumer<Output> output) {
 			this.output.accept(new Output.Reply(received.call(), Admission.shuttingDown(this.address)));
 		}
 		else if (input instanceof Input.FrameReceived received) {
-			this.output.accept(new Output.Close(received.link(), "this node has stopped"));
+			this.output.accept(new Output.Close(received.link(), "this member has stopped"));
 		}
 		else if (input instanceof Input.Command command) {
 			RuntimeException failure = (command instanceof Input.Leave) ? null

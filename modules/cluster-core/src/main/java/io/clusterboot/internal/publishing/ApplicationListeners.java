@@ -149,7 +149,7 @@ public final class ApplicationListeners {
 			this.thread.join(timeoutMs);
 			if (this.thread.isAlive()) {
 				this.notices.warn("membership.listener-abandoned",
-						"The node stops without its listeners: " + describeCurrent()
+						"The member stops without its listeners: " + describeCurrent()
 								+ " is still busy at the end of the shutdown. Listeners may miss the last events. "
 								+ "Shorten its work, or raise clusterboot.leave-timeout");
 			}

@@ -187,7 +187,7 @@ final class PrimaryGroupLog {
 		// late votes and renewals explain the outage, unless seed nodes are missing
 		String next = this.group.missingVoters().isEmpty() ? this.lateness.explainOr(situation) : situation;
 		this.logger.atLevel(forming ? Level.INFO : level)
-			.log("{} in the primary group: {}. This node continues to serve, without a leader. {}", start, cause(),
+			.log("{} in the primary group: {}. This member continues to serve, without a leader. {}", start, cause(),
 					next);
 	}
 
@@ -322,7 +322,7 @@ final class PrimaryGroupLog {
 		if (this.group.voters().isEmpty() && mode(this.group) == QuorumMode.WITNESS) {
 			return "This group takes over when the witness answers and the lease of the former leader has expired. "
 					+ "If this lasts, a node that this group cannot join may hold the lease: check the network and the secret. "
-					+ "If all nodes outside this group have certainly ended, use take-over";
+					+ "If all members outside this group have certainly ended, use take-over";
 		}
 		if (missing.isEmpty()) {
 			return "The members have not agreed on a leader yet: see blockedBy at /actuator/cluster";

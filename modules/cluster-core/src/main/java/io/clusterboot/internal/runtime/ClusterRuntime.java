@@ -173,7 +173,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 			ContactPointRegistry.@Nullable OfWitness registry, Engine.Factory factory, Logger membership) {
 		if (leases == null && settings.quorum().mode() == QuorumMode.WITNESS) {
 			throw new InvalidSettingException("clusterboot.quorum.mode",
-					"witness needs a lease store that all nodes share, and there is none");
+					"witness needs a lease store that all members share, and there is none");
 		}
 		this.settings = settings;
 		this.timing = new Timing(settings, this.services.lateness());
@@ -238,7 +238,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 	 */
 	public synchronized NodeAddress bind() {
 		if (this.closed) {
-			throw new IllegalStateException("This node has stopped");
+			throw new IllegalStateException("This member has stopped");
 		}
 		if (this.bound == null) {
 			Consumer<Input> inputs = this.lateWrites::onInput;
@@ -639,7 +639,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		this.watchdog.onWork();
 		this.authority.end();
 		this.contactPoints.stop();
-		String message = "the node stopped after an internal error: " + failure;
+		String message = "the member stopped after an internal error: " + failure;
 		Loggers.MEMBERSHIP.error("The cluster membership has failed: {}. Restart the application to rejoin, and "
 				+ "report a bug unless the cause is an OutOfMemoryError", message, failure);
 		this.transport.close();

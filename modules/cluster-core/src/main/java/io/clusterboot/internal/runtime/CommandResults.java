@@ -99,7 +99,7 @@ final class CommandResults {
 		this.threads.shutdown();
 		if (!(Thread.currentThread() instanceof Worker)
 				&& !this.threads.awaitTermination(timeoutMs, TimeUnit.MILLISECONDS)) {
-			Loggers.MEMBERSHIP.debug("The node stops while a stage of a command still runs");
+			Loggers.MEMBERSHIP.debug("The member stops while a stage of a command still runs");
 		}
 	}
 

@@ -120,7 +120,7 @@ final class PendingCommands {
 	}
 
 	private static NotMemberException stopped() {
-		return new NotMemberException("This node has stopped");
+		return new NotMemberException("This member has stopped");
 	}
 
 	private record Pending(CompletableFuture<Void> future, Runnable onSuccess) {

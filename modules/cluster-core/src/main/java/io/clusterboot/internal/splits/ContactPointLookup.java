@@ -320,7 +320,7 @@ public final class ContactPointLookup {
 				this.listed.put(provider, found);
 				addresses.addAll(found);
 				if (found.isEmpty()) {
-					problems.add(provider + ": no node found");
+					problems.add(provider + ": no member found");
 				}
 			}
 			catch (Throwable ex) {
@@ -334,7 +334,7 @@ public final class ContactPointLookup {
 			Set<NodeAddress> addresses, List<String> problems) {
 		boolean source = this.providers.contains(database);
 		if (source && state.clusterId() == null && database.isRecovering()) {
-			problems.add(database + ": available again, waiting for running nodes to register");
+			problems.add(database + ": available again, waiting for running members to register");
 			return null;
 		}
 		try {

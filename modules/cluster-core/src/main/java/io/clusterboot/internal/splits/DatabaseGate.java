@@ -230,7 +230,7 @@ public final class DatabaseGate {
 			}
 			catch (RejectedExecutionException ex) {
 				// The other node repeats its call.
-				refuse.accept(unproven(self() + " is still looking for other nodes in " + database));
+				refuse.accept(unproven(self() + " is still looking for other members in " + database));
 			}
 		}
 		else if (step == Step.ACCEPT) {

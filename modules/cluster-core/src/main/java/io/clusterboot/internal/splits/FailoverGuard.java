@@ -150,7 +150,7 @@ public final class FailoverGuard {
 	}
 
 	private static String reason(ServerRecord record, List<String> awaited) {
-		String nodes = ", and these nodes have not reached it since: " + String.join(", ", awaited) + ". ";
+		String nodes = ", and these members have not reached it since: " + String.join(", ", awaited) + ". ";
 		if (record.state() == State.RESTARTED) {
 			return "the database has restarted with settings that can lose commits" + nodes
 					+ "The witness votes again when they have, or " + LONGEST_LEASE.toMinutes()

@@ -52,7 +52,7 @@ public final class SplitWatch {
 	/** For how long after a notice of {@link LateWrites} further writes are assumed. */
 	private static final long LATE_WRITES_MS = Pacing.MEMORY.ms() / 2;
 
-	private static final String SHARED = " is the address of this node and of another one";
+	private static final String SHARED = " is the address of this member and of another one";
 
 	private static final int MAX_NAMED = 5;
 
@@ -299,7 +299,7 @@ public final class SplitWatch {
 			unmet.add(self + SHARED);
 		}
 		return unmet.isEmpty() ? Optional.empty()
-				: Optional.of("This node is not ready until it has joined the running nodes: " + enumerate(unmet));
+				: Optional.of("This node is not ready until it has joined the running members: " + enumerate(unmet));
 	}
 
 	public List<Problem> problems() {
@@ -359,7 +359,7 @@ public final class SplitWatch {
 		List<String> silent = this.outsiders.silentListed();
 		if (silent.size() > this.reportedSilent) {
 			String advice = this.lateness
-				.explainOr("If a replica runs there, check the firewall for that port, as its evictions do not arrive");
+				.explainOr("If the application runs there, check the firewall for that port, as its evictions do not arrive");
 			this.logging.execute(() -> Loggers.MEMBERSHIP.warn("A contact point has never answered: {}. {}",
 					enumerate(silent), advice));
 		}
@@ -379,7 +379,7 @@ public final class SplitWatch {
 		else if (split.isEmpty() && this.reportedAt != Validity.NEVER) {
 			this.reportedAt = Validity.NEVER;
 			this.logging.execute(() -> Loggers.MEMBERSHIP
-				.info("The split has ended: the other nodes have returned, or show no sign of life"));
+				.info("The split has ended: the other members have returned, or show no sign of life"));
 		}
 	}
 

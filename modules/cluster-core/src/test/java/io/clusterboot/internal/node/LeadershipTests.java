@@ -168,7 +168,7 @@ class LeadershipTests {
 		assertThat(member.status(1)).isEqualTo(MemberStatus.UP);
 		VotedMember late = formedAfterListeningFor(5000, SETTINGS);
 		late.settle(0);
-		assertThat(late.status(1)).as("the node has listened for long enough").isEqualTo(MemberStatus.UP);
+		assertThat(late.status(1)).as("the member has listened for long enough").isEqualTo(MemberStatus.UP);
 	}
 
 	@Test

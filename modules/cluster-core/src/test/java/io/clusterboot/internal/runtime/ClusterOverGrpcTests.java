@@ -44,7 +44,7 @@ class ClusterOverGrpcTests {
 	@Test
 	void aSingleNodeFormsACluster() {
 		this.cluster.form(1);
-		this.cluster.await("the node is the leader", () -> this.cluster.node(0).isLeader());
+		this.cluster.await("the member is the leader", () -> this.cluster.node(0).isLeader());
 	}
 
 	@Test

@@ -46,7 +46,7 @@ class AlarmRuleTests {
 			LOST     | 120   |       | SLOW      | VOTER loopback   |            | false
 			RETURNED | 120   | 99 1  | SLOW      | VOTER loopback   |            | true
 			LOST     | 120   | 99 1  | MUTE      | ROW loopback     | rows       | true
-			# a node is slow for as long as a start takes
+			# a member is slow for as long as a start takes
 			LOST     | 119   |       | SLOW      | VOTER            |            | false
 			LOST     | 120   |       | SLOW      | VOTER            |            | true
 			NEW      | 119   | 99 1  | MEMBER    | ROW              | rows       | false

@@ -115,7 +115,7 @@ class ContactPointLookupTests {
 		this.registry.recovering = true;
 		start(STARTING, this.registry);
 		assertThat(nextInput()).isEqualTo(new Input.ContactPointsFound(List.of(),
-				List.of("registry: available again, waiting for running nodes to register"), SignsOfLife.NONE));
+				List.of("registry: available again, waiting for running members to register"), SignsOfLife.NONE));
 	}
 
 	@Test

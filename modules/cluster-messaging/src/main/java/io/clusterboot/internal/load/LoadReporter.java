@@ -108,7 +108,7 @@ public final class LoadReporter implements AutoCloseable {
 		catch (RuntimeException | Error ex) {
 			// it would end all further reports, also that of an OutOfMemoryError
 			this.notices.warn("membership.report-failed",
-					"This node could not report to the other members: " + ex
+					"This member could not report to the other members: " + ex
 							+ ". Other members may show outdated data for it. "
 							+ "If this repeats, report a bug unless the cause is an OutOfMemoryError",
 					ex);
@@ -130,12 +130,12 @@ public final class LoadReporter implements AutoCloseable {
 		}
 		catch (RuntimeException ex) {
 			// an exception would end the timer
-			this.notices.warn("membership.load-failed", "The load of this node could not be sampled: " + ex
+			this.notices.warn("membership.load-failed", "The load of this member could not be sampled: " + ex
 					+ ". Other members may show outdated data for it. If this repeats, report it as a bug", ex);
 		}
 		catch (LinkageError ex) {
 			// a restart would not add the module jdk.management
-			Loggers.MEMBERSHIP.info("This node reports no load, because its Java runtime cannot measure it: {}",
+			Loggers.MEMBERSHIP.info("This member reports no load, because its Java runtime cannot measure it: {}",
 					ex.toString());
 			close();
 		}

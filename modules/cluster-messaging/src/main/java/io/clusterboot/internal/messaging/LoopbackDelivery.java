@@ -39,7 +39,7 @@ final class LoopbackDelivery {
 			else if (!this.unhandled.tryAdd(message.handler(), weight)) {
 				throw new UndeliveredException(Reason.QUEUE_FULL,
 						"too many bytes already wait for handler '" + message.handler()
-								+ "' of this node (clusterboot.messaging.queue-size is " + this.maxBytes + " bytes)");
+								+ "' of this member (clusterboot.messaging.queue-size is " + this.maxBytes + " bytes)");
 			}
 		}
 		this.handlers.deliver(self, message, new Handlers.Origin() {

@@ -16,7 +16,7 @@ public record LossLog(Notices notices) {
 
 	/** Logs a message that this node could not send. */
 	public void onNotSent(String handler, UndeliveredException failure) {
-		write(handler, failure.reason(), "this node could not send it", String.valueOf(failure.getMessage()));
+		write(handler, failure.reason(), "this member could not send it", String.valueOf(failure.getMessage()));
 	}
 
 	/** Logs a message that this node has received, and cannot handle. */

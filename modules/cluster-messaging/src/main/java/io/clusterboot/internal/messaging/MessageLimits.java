@@ -49,7 +49,7 @@ final class MessageLimits {
 		if (payload.length > this.maxPayloadBytes) {
 			throw new UndeliveredException(Reason.PAYLOAD_TOO_LARGE,
 					"the payload has " + payload.length + " bytes, at most " + this.maxPayloadBytes
-							+ " are allowed: send less, or set clusterboot.messaging.max-payload-size on all nodes");
+							+ " are allowed: send less, or set clusterboot.messaging.max-payload-size on all members");
 		}
 	}
 
@@ -82,7 +82,7 @@ final class MessageLimits {
 	static UndeliveredException tooLargeFor(NodeId peer, Envelope message) {
 		return new UndeliveredException(Reason.PAYLOAD_TOO_LARGE,
 				"the payload has " + message.size() + " bytes, more than " + peer
-						+ " accepts: set clusterboot.messaging.max-payload-size to the same value on all nodes");
+						+ " accepts: set clusterboot.messaging.max-payload-size to the same value on all members");
 	}
 
 }

@@ -149,7 +149,7 @@ final class OutboundPeer implements Conversation.Listener {
 		throw (meanwhile != null) ? meanwhile
 				: new UndeliveredException(Reason.QUEUE_FULL,
 						"too many bytes already wait for handler '" + message.envelope.handler() + "' at " + id()
-								+ ", which is slower than this node sends (clusterboot.messaging.queue-size is "
+								+ ", which is slower than this member sends (clusterboot.messaging.queue-size is "
 								+ this.settings.queueBytes() + " bytes)");
 	}
 
@@ -218,7 +218,7 @@ final class OutboundPeer implements Conversation.Listener {
 				dialled = this.conversations.dial(id().address(), this.hello, this);
 			}
 			catch (IllegalStateException ex) {
-				throw new UndeliveredException(Reason.STOPPED, "this node has stopped", false);
+				throw new UndeliveredException(Reason.STOPPED, "this member has stopped", false);
 			}
 			this.conversation = dialled;
 			dialled.setReachable(!this.unreachable);

@@ -118,7 +118,7 @@ final class PeerRegistry {
 			throw new UndeliveredException(Reason.NO_SUCH_MEMBER, id + " is not a member");
 		}
 		OutboundPeer added = peers.computeIfAbsent(id, (peer) -> create(state, peer, internal));
-		UndeliveredException over = this.closed ? new UndeliveredException(Reason.STOPPED, "this node stopped", false)
+		UndeliveredException over = this.closed ? new UndeliveredException(Reason.STOPPED, "this member stopped", false)
 				: added.reasonToEnd(this.cluster.state());
 		if (over != null) {
 			// the membership ended in the meantime, and no event follows that would end
@@ -236,14 +236,14 @@ final class PeerRegistry {
 	void close() {
 		this.closed = true;
 		this.subscription.close();
-		UndeliveredException over = new UndeliveredException(Reason.STOPPED, "this node stopped");
+		UndeliveredException over = new UndeliveredException(Reason.STOPPED, "this member stopped");
 		this.finishing.forEach((peer) -> peer.end(over));
 		this.outbound.values().forEach((peer) -> peer.end(over));
 		this.outbound.clear();
 		this.internal.values().forEach((peer) -> peer.end(over));
 		this.internal.clear();
 		endOffers();
-		this.acceptor.close("this node stopped");
+		this.acceptor.close("this member stopped");
 		this.timer.close();
 	}
 

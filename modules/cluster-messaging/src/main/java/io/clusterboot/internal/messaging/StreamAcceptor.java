@@ -102,7 +102,7 @@ final class StreamAcceptor implements Conversations.Acceptor {
 			return false;
 		}
 		if (!hello.clusterId().equals(state.clusterId())) {
-			conversation.reject("this node belongs to another cluster");
+			conversation.reject("this member belongs to another cluster");
 			return true;
 		}
 		if (!hello.to().equals(state.self())) {
@@ -181,7 +181,7 @@ final class StreamAcceptor implements Conversations.Acceptor {
 
 	private void end(InboundPeer peer) {
 		onEnded(peer);
-		peer.end("the membership of " + peer.id() + " or of this node is over");
+		peer.end("the membership of " + peer.id() + " or of this member is over");
 	}
 
 	void onEnded(InboundPeer peer) {

@@ -103,7 +103,7 @@ public record ServiceDirectory(ClusterState state, ServerKind kind, Set<String> 
 			return "is on standby";
 		}
 		if (!ServerKind.isReady(member)) {
-			return "is not ready (its runners have not ended, it refuses traffic, or it is out of service)";
+			return "is not ready (its runners have not ended, it refuses traffic, or its status is OUT_OF_SERVICE)";
 		}
 		return (serverOf(member) == null) ? "has no " + this.kind.portKey() + " in its metadata" : null;
 	}

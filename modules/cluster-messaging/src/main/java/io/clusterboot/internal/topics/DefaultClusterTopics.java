@@ -91,7 +91,7 @@ public final class DefaultClusterTopics implements ClusterTopics, AutoCloseable 
 		}
 		if (!known.type().equals(type)) {
 			throw new IllegalArgumentException("Topic '" + name + "' has the type " + known.type().getName()
-					+ " on this node, so it cannot have the type " + type.getName());
+					+ " on this member, so it cannot have the type " + type.getName());
 		}
 		return (Topic<T>) known.topic();
 	}
@@ -102,7 +102,7 @@ public final class DefaultClusterTopics implements ClusterTopics, AutoCloseable 
 				throw new IllegalArgumentException("Names of topics that begin with 'clusterboot.' are reserved");
 			}
 			if (this.typed.size() >= TopicLimits.TOPICS) {
-				throw new IllegalStateException("This node has " + TopicLimits.TOPICS
+				throw new IllegalStateException("This member has " + TopicLimits.TOPICS
 						+ " topics, which is the limit. Use one topic for many keys, and put the key into the message");
 			}
 			this.typed.put(name, new Typed(type, open(name, formatOf(List.of(type)), true, present)));

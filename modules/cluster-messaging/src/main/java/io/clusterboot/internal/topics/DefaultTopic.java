@@ -103,7 +103,7 @@ public final class DefaultTopic<T> implements Topic<T> {
 			throw new UndeliveredException(Reason.PAYLOAD_TOO_LARGE,
 					"the message for topic '" + this.name + "' has " + bytes.length + " bytes, at most "
 							+ this.runtime.maxMessageBytes() + " are allowed: publish less, or set "
-							+ "clusterboot.messaging.max-payload-size on all nodes, up to 8MB");
+							+ "clusterboot.messaging.max-payload-size on all members, up to 8MB");
 		}
 		return () -> {
 			append(bytes);

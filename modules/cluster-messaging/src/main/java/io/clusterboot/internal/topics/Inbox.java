@@ -259,9 +259,9 @@ final class Inbox<T> {
 
 	private void logGap(Delivery.Gap gap) {
 		String reason = switch (gap.cause()) {
-			case DISCARDED -> "The publisher no longer has them, because this node was too slow or not connected";
+			case DISCARDED -> "The publisher no longer has them, because this member was too slow or not connected";
 			case REMOVED -> "The publisher or this node is no longer a member, and the last message is unknown";
-			case RETURNED -> "The two nodes were not in the same cluster for some time";
+			case RETURNED -> "The two members were not in the same cluster for some time";
 		};
 		logGap(gap.publisher(), (gap.cause() == Delivery.Cause.DISCARDED) ? Level.WARN : Level.INFO, reason);
 	}

@@ -220,7 +220,7 @@ final class TopicRuntime {
 			this.notices
 				.log(Level.WARN, "messaging.topic-slow-subscribers", topic, "Subscribers are too slow for topic '"
 						+ topic + "': " + slow.stream().map(NodeId::address).toList()
-						+ ". This node no longer waits for them until they catch up, and they are notified of a gap. "
+						+ ". This member no longer waits for them until they catch up, and they are notified of a gap. "
 						+ "Make their listeners faster, or publish less", null);
 		}
 	}
@@ -312,7 +312,7 @@ final class TopicRuntime {
 		});
 		this.detour.drain();
 		this.finished.complete(null);
-		fail(new UndeliveredException(Reason.STOPPED, "this node has stopped", false));
+		fail(new UndeliveredException(Reason.STOPPED, "this member has stopped", false));
 	}
 
 	private void fail(UndeliveredException failure) {

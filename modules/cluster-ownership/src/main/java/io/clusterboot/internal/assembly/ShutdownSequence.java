@@ -56,12 +56,12 @@ public final class ShutdownSequence {
 		if (failure instanceof TimeoutException) {
 			Loggers.MEMBERSHIP
 				.warn("Could not leave the cluster within {} ms (clusterboot.leave-timeout). Stopping without a "
-						+ "confirmation. The other members remove this node once it is unreachable. "
+						+ "confirmation. The other members remove this member once it is unreachable. "
 						+ "If this happens often, raise that property", this.timeout.toMillis());
 		}
 		else {
 			Loggers.MEMBERSHIP.warn("Could not leave the cluster. Stopping without a confirmation. "
-					+ "The other members remove this node once it is unreachable", failure);
+					+ "The other members remove this member once it is unreachable", failure);
 		}
 	}
 

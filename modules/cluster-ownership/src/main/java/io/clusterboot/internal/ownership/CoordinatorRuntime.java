@@ -78,7 +78,7 @@ final class CoordinatorRuntime {
 				&& this.coordinator.awaitsFormerOwners(now)) {
 			this.explainedTerm = term.since();
 			Loggers.OWNERSHIP.info(
-					"Singletons and locks without an owner wait for at most {} s more. This node has become the "
+					"Singletons and locks without an owner wait for at most {} s more. This member has become the "
 							+ "leader, and a member that it has not heard from may still work for them",
 					(term.since() + this.cluster.timing().leases().end() - now + 999) / 1000);
 		}

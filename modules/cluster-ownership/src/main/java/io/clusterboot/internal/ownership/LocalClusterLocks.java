@@ -53,7 +53,7 @@ public final class LocalClusterLocks implements ClusterLocks, AutoCloseable {
 		this.source.notices()
 			.warnOnce("ownership.local-locks", "",
 					"Locks exclude only the threads of this application, because clusterboot.enabled is false. "
-							+ "Enable the cluster before you run a second replica. If your code has a fallback for a missing "
+							+ "Enable the cluster before you run a second member. If your code has a fallback for a missing "
 							+ "ClusterLocks bean, set spring.autoconfigure.exclude="
 							+ "io.clusterboot.spring.autoconfigure.ownership.ClusterLocalAutoConfiguration");
 		return this.locks;

@@ -60,7 +60,7 @@ public final class OwnershipReadiness {
 			.toList();
 		if (now - this.askedAt >= SEED_NODES_MS && !missing.isEmpty()) {
 			Loggers.OWNERSHIP.warn("Readiness no longer waits for locks: the seed nodes {} are missing, "
-					+ "and may start only after this node is ready. "
+					+ "and may start only after this member is ready. "
 					+ "Requests that need a lock or an entity fail until there is a leader. Let your "
 					+ "platform start the seed nodes at the same time", missing);
 			finish();

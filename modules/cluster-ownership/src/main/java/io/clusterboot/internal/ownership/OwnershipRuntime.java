@@ -329,7 +329,7 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 	void checkFits(String key, String checkpoint) {
 		if (!this.capacity.fits(key, checkpoint)) {
 			throw new IllegalArgumentException("The checkpoint of '" + key
-					+ "' does not fit into a message. Raise clusterboot.messaging.max-payload-size on all nodes");
+					+ "' does not fit into a message. Raise clusterboot.messaging.max-payload-size on all members");
 		}
 	}
 
@@ -363,7 +363,7 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 						+ timing().lateness()
 							.explainOr("The leader of the cluster did not answer in time, or this process was paused. "
 									+ "Check that there is a leader")
-						+ ". To tolerate longer pauses, raise clusterboot.timeout-factor on all nodes";
+						+ ". To tolerate longer pauses, raise clusterboot.timeout-factor on all members";
 	}
 
 	/** A {@link ClaimListener} has begun {@linkplain ClaimListener#work work}. */

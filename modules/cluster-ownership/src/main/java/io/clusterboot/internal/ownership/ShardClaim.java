@@ -93,7 +93,7 @@ public final class ShardClaim implements ClaimListener {
 	public void onRefused() {
 		this.runtime.notices()
 			.warn("ownership.shard-refused", "A shard of entities is not served: " + this.key
-					+ ". This member holds too many locks. Release some, or raise clusterboot.messaging.max-payload-size on all nodes");
+					+ ". This member holds too many locks. Release some, or raise clusterboot.messaging.max-payload-size on all members");
 		onLost();
 	}
 

@@ -244,7 +244,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 				throw ex;
 			}
 			Loggers.OWNERSHIP.warn(
-					"'{}' failed to stop before its node did. Another member may start it, so end this process",
+					"'{}' failed to stop before this member did. Another member may start it, so end this process",
 					this.key, ex);
 		}
 	}

@@ -217,7 +217,7 @@ public final class FakeCluster implements Cluster {
 	public CompletableFuture<Void> down(NodeAddress address) {
 		return perform(() -> {
 			if (!this.primary) {
-				throw new NotPrimaryException("This node is not in the primary group, which alone removes members");
+				throw new NotPrimaryException("This member is not in the primary group, which alone removes members");
 			}
 			removeMember(require(address));
 		});

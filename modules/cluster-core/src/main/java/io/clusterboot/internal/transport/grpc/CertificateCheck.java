@@ -39,7 +39,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 			}
 			if (now.isBefore(from)) {
 				return name(certificate) + " is not valid before " + from
-						+ ". Check the clocks of the node and of the authority";
+						+ ". Check the clocks of the member and of the authority";
 			}
 		}
 		return null;
@@ -62,7 +62,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 		catch (CertificateException ex) {
 			if (SecretCertificate.isOfASecret(chain[0])) {
 				throw new OtherSecretException(
-						"it uses a shared secret and this node uses certificates: " + TlsFailures.SAME_TLS);
+						"it uses a shared secret and this member uses certificates: " + TlsFailures.SAME_TLS);
 			}
 			throw new CertificateException(describe(chain, host, ex), ex);
 		}
@@ -73,7 +73,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 		if (problem == null && hasUnknownAuthority(failure.getCause())) {
 			problem = nameAndDate(chain[0]) + " was issued by the unknown authority '"
 					+ chain[chain.length - 1].getIssuerX500Principal()
-					+ "'. If that authority is yours, add it to the trust store of all nodes";
+					+ "'. If that authority is yours, add it to the trust store of all members";
 		}
 		if (problem == null && host != null) {
 			problem = findNameProblem(chain[0], host);

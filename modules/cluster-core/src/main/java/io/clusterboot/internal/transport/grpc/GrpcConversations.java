@@ -24,7 +24,7 @@ final class GrpcConversations implements Conversations {
 	private static final int FRAME_OVERHEAD = Envelope.MAX_HEADERS * MessageBatchDecoder.HEADER_LENGTH + 64 * 1024;
 
 	/** The rejection of a node without messaging, in all versions. */
-	private static final String NO_MESSAGES = "this node accepts no messages";
+	private static final String NO_MESSAGES = "this member accepts no messages";
 
 	private final ChannelPool channels;
 
@@ -100,7 +100,7 @@ final class GrpcConversations implements Conversations {
 	}
 
 	void close() {
-		this.open.forEach((conversation) -> conversation.close("this node is stopping"));
+		this.open.forEach((conversation) -> conversation.close("this member is stopping"));
 	}
 
 	/** Listens to a conversation that carries no messages. */

@@ -409,7 +409,7 @@ public final class GrpcTransport implements Transport {
 			this.closed = true;
 		}
 		try {
-			this.links.values().forEach((link) -> link.close("this node is stopping"));
+			this.links.values().forEach((link) -> link.close("this member is stopping"));
 			this.conversations.close();
 			shutdown();
 		}

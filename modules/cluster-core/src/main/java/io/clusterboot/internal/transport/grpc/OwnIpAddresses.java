@@ -89,7 +89,7 @@ final class OwnIpAddresses {
 				.toList();
 		}
 		catch (SocketException ex) {
-			Loggers.NETWORK.debug("This node announces no IP address, as the network interfaces are unknown", ex);
+			Loggers.NETWORK.debug("This member announces no IP address, as the network interfaces are unknown", ex);
 			return List.of();
 		}
 	}

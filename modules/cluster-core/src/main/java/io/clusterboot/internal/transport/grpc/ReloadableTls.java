@@ -120,13 +120,13 @@ final class ReloadableTls {
 		Contexts contexts = present();
 		try {
 			if (session == null || !(session.getPeerCertificates()[0] instanceof X509Certificate certificate)) {
-				return "the node has no X.509 certificate";
+				return "the member has no X.509 certificate";
 			}
 			return (contexts.trust instanceof SecretTrust secrets) ? secrets.findProblem(certificate) : CertificateCheck
 				.findNameProblem(certificate, Objects.requireNonNullElse(contexts.peerName, host));
 		}
 		catch (SSLPeerUnverifiedException ex) {
-			return "the node has no certificate";
+			return "the member has no certificate";
 		}
 	}
 
@@ -158,7 +158,7 @@ final class ReloadableTls {
 		X509Certificate[] chain = ownChain((X509KeyManager) key);
 		String problem = CertificateCheck.findDateProblem(chain);
 		if (problem != null) {
-			Loggers.NETWORK.error("Other nodes will reject this node: {}", problem);
+			Loggers.NETWORK.error("Other nodes will reject this member: {}", problem);
 		}
 		Instant expiry = Stream.of(chain)
 			.map((certificate) -> certificate.getNotAfter().toInstant())

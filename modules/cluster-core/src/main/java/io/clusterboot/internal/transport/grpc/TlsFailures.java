@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class TlsFailures {
 
-	static final String SAME_TLS = "set clusterboot.security.secret on all nodes, or clusterboot.ssl.bundle on all nodes";
+	static final String SAME_TLS = "set clusterboot.security.secret on all members, or clusterboot.ssl.bundle on all members";
 
-	static final String PEER_USES_TLS = "it uses TLS and this node does not: " + SAME_TLS;
+	static final String PEER_USES_TLS = "it uses TLS and this member does not: " + SAME_TLS;
 
-	static final String PEER_USES_PLAIN_TEXT = "it uses plain text and this node uses TLS: " + SAME_TLS;
+	static final String PEER_USES_PLAIN_TEXT = "it uses plain text and this member uses TLS: " + SAME_TLS;
 
 	private static final Pattern ABANDONED = Pattern.compile("AEAD cipher fragment \\(2\\)|close_notify|user_canceled");
 
@@ -36,7 +36,7 @@ final class TlsFailures {
 		if (!isRejection(failure)) {
 			return failure;
 		}
-		return usesSecret ? SecretTrust.DIFFERS + ", or the other node uses certificates" : rejected(failure);
+		return usesSecret ? SecretTrust.DIFFERS + ", or the other member uses certificates" : rejected(failure);
 	}
 
 	/**
@@ -80,7 +80,7 @@ final class TlsFailures {
 	}
 
 	private static String rejected(String failure) {
-		return "the other node rejects the certificate of this node, and logs the reason (" + failure + ")";
+		return "the other member rejects the certificate of this member, and logs the reason (" + failure + ")";
 	}
 
 }

@@ -307,7 +307,7 @@ final class UnverifiedConnections {
 				checkLater(context, left);
 			}
 			else {
-				String advice = "If it is a node of this cluster, check its processor limit and its garbage collection";
+				String advice = "If it is a member of this cluster, check its processor limit and its garbage collection";
 				close(context, "it opened no stream within " + this.waitedMs + " ms. "
 						+ timing().lateness().explainOr(advice));
 			}

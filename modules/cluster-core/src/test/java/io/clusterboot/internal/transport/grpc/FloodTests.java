@@ -259,7 +259,7 @@ class FloodTests {
 		}
 		assertThat(this.peer.transport.refused(Refusal.CONNECTION)).isEqualTo(3);
 		assertHarmless();
-		assertOneLine("it uses TLS and this node does not");
+		assertOneLine("it uses TLS and this member does not");
 	}
 
 	private static void half(RawHttp2 socket) {

@@ -117,7 +117,7 @@ class RoutesTests {
 		assertThat(caller.call(member.id())).isEqualTo("wrong certificate");
 		assertThat(caller.runtime.callability().lastFailure(member.id())).isEqualTo("wrong certificate");
 		member.transport.conversations()
-			.serve((hello, conversation) -> conversation.reject("this node accepts no messages"));
+			.serve((hello, conversation) -> conversation.reject("this member accepts no messages"));
 		caller.call(member.id());
 		assertThat(caller.runtime.callability().lastFailure(member.id())).isNull();
 	}

@@ -79,8 +79,8 @@ class SecretTlsTests {
 
 	@Test
 	void bothSidesSayThatOneUsesPlainText() {
-		String plain = "it uses plain text and this node uses TLS: set clusterboot.security.secret";
-		String tls = "it uses TLS and this node does not: set clusterboot.security.secret";
+		String plain = "it uses plain text and this member uses TLS: set clusterboot.security.secret";
+		String tls = "it uses TLS and this member does not: set clusterboot.security.secret";
 		try (Peer other = Peer.plain()) {
 			assertRefused(Disconnect.SECURITY, other, tls, this.node, plain);
 			assertRefused(Disconnect.SECURITY, this.node, plain, other, tls);
@@ -91,10 +91,10 @@ class SecretTlsTests {
 	@Tag("slow")
 	void bothSidesSayThatOneUsesCertificates(@TempDir Path directory) throws Exception {
 		try (Peer other = Peer.secure(new Authority(directory).issue("ip:127.0.0.1"))) {
-			assertRefused(Disconnect.OTHER_SECRET, other, "it uses a shared secret and this node uses certificates",
-					this.node, "the other node uses certificates");
+			assertRefused(Disconnect.OTHER_SECRET, other, "it uses a shared secret and this member uses certificates",
+					this.node, "the other member uses certificates");
 			assertRefused(Disconnect.SECURITY, this.node, "it uses certificates instead of a shared secret", other,
-					"rejects the certificate of this node");
+					"rejects the certificate of this member");
 		}
 	}
 
@@ -105,7 +105,7 @@ class SecretTlsTests {
 		TlsMaterial foreign = new Authority(Files.createDirectory(directory.resolve("b"))).issue("ip:127.0.0.1");
 		try (Peer server = Peer.secure(trusted);
 				Peer client = Peer.secure(new TlsMaterial(foreign.keyManagers(), trusted.trustManagers(), null))) {
-			assertRefused(Disconnect.SECURITY, client, "rejects the certificate of this node", server, "certificate");
+			assertRefused(Disconnect.SECURITY, client, "rejects the certificate of this member", server, "certificate");
 		}
 	}
 

@@ -142,7 +142,7 @@ public final class ClusterServiceInstances {
 		if (listening != null && called != null && !called.host().equalsIgnoreCase(listening)) {
 			this.notices.warnOnce("membership.server-on-loopback", member.address().toString(),
 					"The web server of " + member.address() + " listens only on " + listening
-							+ ", so this node calls it at " + called + ". Remove its server.address. "
+							+ ", so this member calls it at " + called + ". Remove its server.address. "
 							+ "If a proxy forwards these calls, set its clusterboot.metadata.http-port instead");
 		}
 	}

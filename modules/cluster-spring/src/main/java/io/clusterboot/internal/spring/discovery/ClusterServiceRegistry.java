@@ -65,8 +65,8 @@ public final class ClusterServiceRegistry implements ServiceRegistry<Registratio
 		boolean inService = meansInService(status)
 			.orElseThrow(() -> new IllegalArgumentException("The status must be UP or OUT_OF_SERVICE"));
 		this.readiness.setInService(inService);
-		Loggers.MEMBERSHIP.info(inService ? "In service: {}. Discovery lists it while it is ready"
-				: "Out of service: {}. Discovery does not list it until its status is set to UP, or it restarts",
+		Loggers.MEMBERSHIP.info(inService ? "Back in discovery: {}. Discovery lists it while it is ready"
+				: "Taken out of discovery: {}. Discovery does not list it until its status is set to UP, or it restarts",
 				this.own.getInstanceId());
 	}
 

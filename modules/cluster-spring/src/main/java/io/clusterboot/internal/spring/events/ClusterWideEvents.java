@@ -187,7 +187,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		}
 		if (this.stopped) {
 			throw new UndeliveredException(Reason.STOPPED,
-					"this node has stopped, so it cannot publish " + type.getName(), false);
+					"this member has stopped, so it cannot publish " + type.getName(), false);
 		}
 		Channel channel = channelFor(type);
 		channel.afterCommit.requireKnownTransaction(type, source);

@@ -57,7 +57,7 @@ public final class BackgroundTask {
 		this.executor.shutdown();
 		try {
 			if (!this.executor.awaitTermination(IDLE_SECONDS, TimeUnit.SECONDS)) {
-				Loggers.MEMBERSHIP.warn("The node stops without its listeners: thread '{}' is still busy. "
+				Loggers.MEMBERSHIP.warn("The member stops without its listeners: thread '{}' is still busy. "
 						+ "Shorten the work of the listener that runs on it", this.name);
 			}
 		}

@@ -84,7 +84,7 @@ public final class ClusterTls {
 		SslStoreBundle stores = bundle.getStores();
 		if (stores.getKeyStore() == null) {
 			throw new InvalidSettingException(PROPERTY, "the SSL bundle '" + this.name
-					+ "' has no key store, which must hold the certificate of this node");
+					+ "' has no key store, which must hold the certificate of this member");
 		}
 		if (stores.getTrustStore() == null) {
 			throw new InvalidSettingException(PROPERTY, "the SSL bundle '" + this.name

@@ -59,7 +59,7 @@ public final class KeepAlive {
 	void onNodeClosed() {
 		if (this.released && !this.quiet) {
 			Loggers.MEMBERSHIP.info("The cluster has not kept the JVM alive: the application has no listener, "
-					+ "service, job, entity or role, and is no seed node. If it should have kept running, "
+					+ "exchange interface, job, entity or role, and is no seed node. If it should have kept running, "
 					+ "set spring.main.keep-alive=true");
 		}
 	}

@@ -173,7 +173,7 @@ public final class FluxServer implements AutoCloseable {
 		}
 		return this.finished.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).exceptionally((late) -> {
 			Loggers.MESSAGING.info("Streams did not end within {} ms (clusterboot.leave-timeout): {} are open. "
-					+ "They fail when this node leaves", timeout.toMillis(), this.open.size());
+					+ "They fail when this member leaves", timeout.toMillis(), this.open.size());
 			return null;
 		});
 	}

@@ -14,7 +14,7 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 public final class JobCheck implements ReplicaCheck {
 
 	/** On one member, such work would neglect the others, and may lose their data. */
-	static final String UNLESS_LOCAL = ". Do not do so if it works on what each replica has for itself, as when it "
+	static final String UNLESS_LOCAL = ". Do not do so if it works on what each member has for itself, as when it "
 			+ "flushes a local buffer, deletes local files or refreshes a local cache. In that case, ";
 
 	static final String MARK = "add `@OnEachMember` (io.clusterboot.spring.OnEachMember) to ";
@@ -27,7 +27,7 @@ public final class JobCheck implements ReplicaCheck {
 		application.existing(ScheduledAnnotationBeanPostProcessor.class).forEach((name, processor) -> {
 			GuardedSchedulingPostProcessor guards = SchedulingGuardInstaller.guardOf(name, application.beans());
 			if (guards == null) {
-				items.add(new LocalItem("scheduler:" + name, "This processor runs scheduled methods on each replica.",
+				items.add(new LocalItem("scheduler:" + name, "This processor runs scheduled methods on each member.",
 						"Replace the bean with `@EnableScheduling`, and the report names them"));
 				return;
 			}
@@ -36,7 +36,7 @@ public final class JobCheck implements ReplicaCheck {
 				if (!Inspection.isOfSpring(job.method().getDeclaringClass()) && !(locked && locking)
 						&& !job.type().isOnEachMember(job.method())) {
 					items.add(new LocalItem("job:" + job.type().name() + "." + job.method().getName(),
-							"The @Scheduled method runs on each replica.",
+							"The @Scheduled method runs on each member.",
 							(locked ? "Add `@EnableSchedulerLock(defaultLockAtMostFor = \"10m\")` to a configuration class"
 									: remedyFor(job)) + UNLESS_LOCAL + MARK + "the method"));
 				}

@@ -43,7 +43,7 @@ final class MissingNames {
 			.map((place) -> "@OnOneMember(\"" + place + "\")")
 			.collect(Collectors.joining(", "));
 		return new UnguardedAnnotationException(String.join(", ", places),
-				"has no name. After a renaming of its code, old and new replicas would both do the work",
+				"has no name. After a renaming of its code, old and new members would both do the work",
 				"Write " + annotations + ", with value = before the name if there are other attributes"
 						+ (annotations.contains("$") ? ", and in Kotlin with \\$ for $" : "")
 						+ ". With exactly these names, work that is already deployed keeps its owner and its last run. "

@@ -59,7 +59,7 @@ public final class TaskCheck implements ReplicaCheck {
 		for (String name : sourcesIn(application)) {
 			Optional<Class<?>> type = classOf(name, application);
 			if (type.filter(TaskCheck::isIntended).isEmpty()) {
-				items.add(new LocalItem("task:" + name, "The task of a SchedulingConfigurer runs on each replica.",
+				items.add(new LocalItem("task:" + name, "The task of a SchedulingConfigurer runs on each member.",
 						REMEDY + (type.filter((found) -> !AnnotatedClass.ofType(found).isAnnotated()).isPresent()
 								? JobCheck.MARK + "the class if it is yours, or accept it" : "accept it")));
 			}

@@ -102,7 +102,7 @@ public final class ShutdownDelay implements ApplicationListener<ContextClosedEve
 		if (!this.delay.isZero()) {
 			Loggers.MEMBERSHIP.info(
 					"{}: {}. It continues to serve requests for {} ms, so that load balancers can switch "
-							+ "to other nodes (clusterboot.shutdown-delay)",
+							+ "to other members (clusterboot.shutdown-delay)",
 					activity, state.self().address(), this.delay.toMillis());
 			this.sleep.accept(this.delay);
 		}

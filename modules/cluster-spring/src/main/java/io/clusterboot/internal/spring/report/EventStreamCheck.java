@@ -33,9 +33,9 @@ public final class EventStreamCheck implements ReplicaCheck {
 					.flatMap((type) -> Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type))
 						.filter((method) -> streams(type, method))
 						.map((method) -> new LocalItem("sse:" + type.getName() + "." + method.getName(),
-								"A Server-Sent Event reaches only the browsers of the replica that sends it.",
+								"A Server-Sent Event reaches only the browsers of the member that sends it.",
 								"Publish a `@ClusterWide` event, and send in its listener, as in the guide "
-										+ "\"Server-Sent Events on any replica\". A handler is right if it does so, "
+										+ "\"Server-Sent Events on any member\". A handler is right if it does so, "
 										+ "reads a shared source, or only answers its own request",
 								true)))
 					.toList());

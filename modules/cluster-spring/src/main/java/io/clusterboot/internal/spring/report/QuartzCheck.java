@@ -28,7 +28,7 @@ public final class QuartzCheck implements ReplicaCheck {
 			for (String name : application.namesOf("org.quartz.Scheduler")) {
 				if (application.beans().containsSingleton(name) && firesOnEachReplica(name, application)) {
 					items.add(new LocalItem("quartz:" + name,
-							"Quartz is not clustered, so each replica fires the triggers that it has.",
+							"Quartz is not clustered, so each member fires the triggers that it has.",
 							remedyFor(name, application)));
 				}
 			}
@@ -75,7 +75,7 @@ public final class QuartzCheck implements ReplicaCheck {
 					+ "jobStore.driverDelegateClass=org.quartz.impl.jdbcjobstore.PostgreSQLDelegate`. "
 					+ "Triggers then outlast a start, so let each start replace them"
 					+ (ofBoot ? ", with `spring.quartz.overwrite-existing-jobs=true`" : "")
-					+ ". Do not cluster jobs that work on what each replica has in memory or in local files";
+					+ ". Do not cluster jobs that work on what each member has in memory or in local files";
 		}
 
 	}

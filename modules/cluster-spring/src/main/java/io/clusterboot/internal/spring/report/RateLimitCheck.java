@@ -21,7 +21,7 @@ public final class RateLimitCheck implements ReplicaCheck {
 	private static final List<String> LOCAL_TYPES = List.of(LOCAL_BUCKET, CAFFEINE,
 			"io.github.resilience4j.ratelimiter.RateLimiter");
 
-	private static final String CONSEQUENCE = "Each replica grants the whole limit.";
+	private static final String CONSEQUENCE = "Each member grants the whole limit.";
 
 	private static final String REMEDY = "With the dependency `com.bucket4j:bucket4j_jdk17-core` (8.12 or newer), "
 			+ "set `clusterboot.bucket4j.enabled=true`, and remove your own ProxyManager. "

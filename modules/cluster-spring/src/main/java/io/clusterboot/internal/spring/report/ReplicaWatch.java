@@ -104,7 +104,7 @@ public final class ReplicaWatch implements SmartLifecycle {
 	private static void requireNoOpenItems(ReplicaReport report) {
 		if (!report.open().isEmpty()) {
 			throw new InvalidSettingException("clusterboot.replica-report.strict",
-					"these items are local to each replica. Mend each, or add its id to " + ReplicaReport.ACCEPTED
+					"these items are local to each member. Mend each, or add its id to " + ReplicaReport.ACCEPTED
 							+ ":\n" + report.describe());
 		}
 	}
@@ -150,12 +150,12 @@ public final class ReplicaWatch implements SmartLifecycle {
 			if (delayMs == FIRST_DELAY_MS && report.open().isEmpty() && isRunning()) {
 				Loggers.MEMBERSHIP.info(
 						"No item of the replica report is open. {} In all else, it has found nothing that "
-								+ "replicas do separately by mistake, such as a job that runs on each of them.",
+								+ "members do separately by mistake, such as a job that runs on each of them.",
 						ReplicaReport.UNSEEN);
 			}
-			logNew(report.open(), logged, (text) -> Loggers.MEMBERSHIP.warn("Local to each replica: {}", text));
+			logNew(report.open(), logged, (text) -> Loggers.MEMBERSHIP.warn("Local to each member: {}", text));
 			logNew(report.hints(), logged,
-					(text) -> Loggers.MEMBERSHIP.warn("Possibly local to each replica: {}", text));
+					(text) -> Loggers.MEMBERSHIP.warn("Possibly local to each member: {}", text));
 			if (logged.size() < MAX_LOGGED) {
 				logLater(timer, Math.min(2 * delayMs, LONGEST_DELAY_MS), application, logged);
 			}

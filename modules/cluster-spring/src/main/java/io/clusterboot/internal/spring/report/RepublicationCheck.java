@@ -22,7 +22,7 @@ public record RepublicationCheck(Environment environment) implements ReplicaChec
 			return List.of();
 		}
 		return List.of(new LocalItem("modulith-republication",
-				"A replica that starts also republishes the events that other replicas are still handling.",
+				"A member that starts also republishes the events that other members are still handling.",
 				"Unless all listeners are idempotent, set `" + PROPERTY + "=false`. In a method with @Scheduled and "
 						+ "@OnOneMember, call `resubmitIncompletePublicationsOlderThan(Duration.ofMinutes(10))` of "
 						+ "the bean IncompleteEventPublications, with a time that no listener exceeds",

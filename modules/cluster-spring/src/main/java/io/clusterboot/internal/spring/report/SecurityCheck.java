@@ -19,24 +19,24 @@ public final class SecurityCheck implements ReplicaCheck {
 	private static final String CLIENT_FILTER = "OAuth2AuthorizationRequestRedirectFilter";
 
 	private static final Store CLIENTS = new Store("OAuth2AuthorizedClientService", CLIENT_FILTER, "authorized-clients",
-			"Only the replica on which a user has logged in has that user's OAuth 2 tokens.",
+			"Only the member on which a user has logged in has that user's OAuth 2 tokens.",
 			"`new JdbcOAuth2AuthorizedClientService(jdbcOperations, clientRegistrations)`, with the table of "
 					+ "oauth2-client-schema.sql. For WebFlux, it is R2dbcReactiveOAuth2AuthorizedClientService");
 
 	private static final List<Store> STORES = List.of(CLIENTS,
 			new Store("SessionRegistry", "ConcurrentSessionFilter", "session-registry",
-					"Each replica counts and expires only the sessions that it has seen.",
+					"Each member counts and expires only the sessions that it has seen.",
 					"`new SpringSessionBackedSessionRegistry<>(sessionRepository)`, which needs Spring Session. "
 							+ "For WebFlux, it is SpringSessionBackedReactiveSessionRegistry"),
 			new Store("OneTimeTokenService", "GenerateOneTimeTokenFilter", "one-time-tokens",
-					"A one-time token works only on the replica that has created it.",
+					"A one-time token works only on the member that has created it.",
 					"`new JdbcOneTimeTokenService(jdbcOperations)`, with the table of one-time-tokens-schema.sql. "
 							+ "For WebFlux, implement ReactiveOneTimeTokenService"),
 			new Store("OidcSessionRegistry", "OidcBackChannelLogoutFilter", "oidc-sessions",
-					"A back-channel logout ends only the sessions that began on the replica that receives it.",
+					"A back-channel logout ends only the sessions that began on the member that receives it.",
 					"your own `OidcSessionRegistry` on the database. For WebFlux, it is ReactiveOidcSessionRegistry"),
 			new Store("OAuth2AuthorizationService", "OAuth2TokenEndpointFilter", "authorizations",
-					"An authorization code or a refresh token works only on the replica that has issued it.",
+					"An authorization code or a refresh token works only on the member that has issued it.",
 					"`new JdbcOAuth2AuthorizationService(jdbcOperations, registeredClients)`, with the table of "
 							+ "oauth2-authorization-schema.sql"));
 

@@ -45,7 +45,7 @@ public final class SessionCheck implements ReplicaCheck {
 		return findEvidence(application).stream()
 			.map((evidence) -> new LocalItem("http-sessions",
 					"HTTP sessions are in memory (" + evidence
-							+ "), so a login or a flash message is lost when a request reaches another replica.",
+							+ "), so a login or a flash message is lost when a request reaches another member.",
 					remedy))
 			.toList();
 	}

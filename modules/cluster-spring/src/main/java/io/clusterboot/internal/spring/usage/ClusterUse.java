@@ -57,7 +57,7 @@ public final class ClusterUse {
 			return Optional.of("the application listens to other members");
 		}
 		if (!this.settings.roles().isEmpty() || this.settings.seedNodes().contains(this.cluster.self().address())) {
-			return Optional.of("this node is a seed node or has a role");
+			return Optional.of("this member is a seed node or has a role");
 		}
 		return Optional.empty();
 	}

@@ -55,7 +55,7 @@ class PortPublisherTests {
 			localhost | 127.0.0.1 |
 			127.0.0.1 | 127.0.0.2 | 127.0.0.2
 			127.0.0.1 | ::1       | ::1
-			# This machine does not have the host of the node, so the network translates it.
+			# This machine does not have the host of the member, so the network translates it.
 			192.0.2.1 | 127.0.0.2 |
 			""")
 	void publishesTheHostOnlyIfThatOfTheNodeMissesTheServer(String node, String server, String published)

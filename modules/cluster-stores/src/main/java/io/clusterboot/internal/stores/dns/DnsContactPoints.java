@@ -59,7 +59,7 @@ public final class DnsContactPoints implements ContactPointProvider {
 			return this.service ? services() : addresses(this.name, this.port);
 		}
 		catch (UnknownHostException | NameNotFoundException ex) {
-			throw new IOException("the name is unknown (a Kubernetes service needs publishNotReadyAddresses)", ex);
+			throw new IOException("the name is unknown (a Kubernetes Service needs publishNotReadyAddresses)", ex);
 		}
 		catch (NamingException ex) {
 			throw new IOException(

@@ -255,7 +255,7 @@ public final class Connections implements AutoCloseable {
 			if (this.warningDue.getAndSet(false)) {
 				Loggers.MEMBERSHIP.warn("The witness has no connection of its own: {}. If the application exhausts the "
 						+ "pool, jobs and locks may stop. Declare a DataSource with @WitnessDataSource for the same database or, "
-						+ "if that database has refused the connection, let it accept two connections for each node "
+						+ "if that database has refused the connection, let it accept two connections for each member "
 						+ "in addition to the pool", reason);
 			}
 			boolean autoCommit = connection.getAutoCommit();

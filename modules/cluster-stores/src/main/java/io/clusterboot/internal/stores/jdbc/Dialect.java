@@ -56,8 +56,8 @@ enum Dialect {
 		if (url.startsWith("jdbc:h2:") && !url.startsWith("jdbc:h2:tcp:") && !url.startsWith("jdbc:h2:ssl:")
 				&& !url.contains("auto_server=true")) {
 			throw new UnsupportedDatabaseException(
-					"The database is embedded in this process, so other nodes cannot reach it (" + url
-							+ "). Use a database server that all nodes share");
+					"The database is embedded in this process, so other members cannot reach it (" + url
+							+ "). Use a database server that all members share");
 		}
 		return H2;
 	}

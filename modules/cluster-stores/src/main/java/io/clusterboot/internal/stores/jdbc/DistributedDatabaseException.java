@@ -10,7 +10,7 @@ public final class DistributedDatabaseException extends UnsupportedDatabaseExcep
 		super(product + " cannot be the witness, because two members would lead if the clocks of its servers differ. "
 				+ "List three nodes in clusterboot.seed-nodes and set clusterboot.quorum.mode=seeds, or on Kubernetes "
 				+ "set clusterboot.kubernetes.lease=true. You can also give the witness PostgreSQL, MariaDB or MySQL "
-				+ "with @WitnessDataSource. Stop all nodes before you change the witness");
+				+ "with @WitnessDataSource. Stop all members before you change the witness");
 	}
 
 }

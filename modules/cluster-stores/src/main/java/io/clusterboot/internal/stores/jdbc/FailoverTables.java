@@ -170,7 +170,7 @@ final class FailoverTables implements FailoverGuard.Database {
 			return true;
 		}
 		catch (TableRefusedException ex) {
-			Loggers.MEMBERSHIP.debug("The witness does not know the nodes", ex);
+			Loggers.MEMBERSHIP.debug("The witness does not know the members", ex);
 			return false;
 		}
 	}
@@ -218,8 +218,8 @@ final class FailoverTables implements FailoverGuard.Database {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new VoteWithheldException("the row " + RECORD_PREFIX + this.cluster
-					+ " of clusterboot_lease has a content that this node does not know (" + ex.getMessage()
-					+ "). Update this node");
+					+ " of clusterboot_lease has a content that this member does not know (" + ex.getMessage()
+					+ "). Update this member");
 		}
 	}
 
@@ -294,7 +294,7 @@ final class FailoverTables implements FailoverGuard.Database {
 			Duration age = Duration.ofNanos(System.nanoTime() - this.at);
 			if (isLaterThan(snapshot.content()) && !snapshot.writer()
 				.write(this.lease.after(age), (this.addition != null) ? this.addition.after(age) : null)) {
-				throw new IllegalStateException("the lease has changed while this node restored it");
+				throw new IllegalStateException("the lease has changed while this member restored it");
 			}
 		}
 

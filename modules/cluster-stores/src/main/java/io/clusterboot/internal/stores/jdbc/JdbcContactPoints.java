@@ -144,7 +144,7 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 			this.table.write(cluster, this.id, self, VALIDITY);
 		}
 		catch (RuntimeException ex) {
-			throw onFailure("the row of this node cannot be written", ex);
+			throw onFailure("the row of this member cannot be written", ex);
 		}
 		this.renewalDue = false;
 		this.renewedAt = now;
@@ -173,7 +173,7 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 			Loggers.MEMBERSHIP.debug("The witness does not vote", ex);
 		}
 		catch (RuntimeException ex) {
-			throw onFailure("the row of this node cannot be written", ex);
+			throw onFailure("the row of this member cannot be written", ex);
 		}
 	}
 
@@ -283,7 +283,7 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 		}
 		catch (RuntimeException ex) {
 			this.notices.warn("network.rows-not-deleted",
-					"Rows of stopped nodes cannot be deleted from clusterboot_node: " + Connections.reason(ex)
+					"Rows of stopped members cannot be deleted from clusterboot_node: " + Connections.reason(ex)
 							+ ". They expire nevertheless. Unless the database was away, "
 							+ "grant its user DELETE on that table");
 		}

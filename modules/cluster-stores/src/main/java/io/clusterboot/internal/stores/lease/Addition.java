@@ -38,8 +38,8 @@ public record Addition(long version, String deputies, Duration shortLeft, long t
 	 */
 	public static void requireKnownFormat(long format, String place) {
 		if (format != FORMAT) {
-			throw new IllegalStateException(place + " has format " + format + ", but this node knows only format "
-					+ FORMAT + ". Update this node");
+			throw new IllegalStateException(place + " has format " + format + ", but this member knows only format "
+					+ FORMAT + ". Update this member");
 		}
 	}
 

@@ -178,7 +178,7 @@ abstract class JdbcContactPointsContract extends SuspensionTableContract {
 		assertThatIllegalStateException().isThrownBy(a::findContactPoints)
 			.withMessageStartingWith("the rows cannot be read: ");
 		assertThatIllegalStateException().isThrownBy(() -> a.register("shop", AT_A))
-			.withMessageStartingWith("the row of this node cannot be written: ");
+			.withMessageStartingWith("the row of this member cannot be written: ");
 		away.setTargetDataSource(pool);
 		a.register("shop", AT_A);
 		assertThat(a.isRecovering()).isTrue();

@@ -167,7 +167,7 @@ final class EntityCaller {
 			KeyDelay delay = EntityCaller.this.network.delay();
 			this.host = route();
 			if (EntityCaller.this.closed || this.result.isDone()) {
-				notCalled(Reason.STOPPED, this.result.isDone() ? "the call was cancelled" : "this node has stopped");
+				notCalled(Reason.STOPPED, this.result.isDone() ? "the call was cancelled" : "this member has stopped");
 			}
 			else if (left < SHORTEST_ATTEMPT_MS || (delay != null && delay.outlasts(left))) {
 				notCalled(Reason.NO_ROUTEE,
@@ -205,7 +205,7 @@ final class EntityCaller {
 			}
 			if (this.host != null) {
 				return "no host has taken the call. The last choice, " + this.host.address()
-						+ ", has no lease from a leader, drains, accepts no connection, or names a holder that this node cannot reach";
+						+ ", has no lease from a leader, drains, accepts no connection, or names a holder that this member cannot reach";
 			}
 			return hosts().all().isEmpty() ? "no member hosts that type"
 					: "no host of that type is reachable and UP, or all are on standby";
@@ -242,12 +242,12 @@ final class EntityCaller {
 			this.type.routes().onRedirect(this.shard, holder);
 			if (EntityCaller.this.stopping && holder == null
 					&& (this.host == null || this.host.equals(hosts().self()))) {
-				notCalled(Reason.STOPPED, "this node goes out of service, and knows no other host");
+				notCalled(Reason.STOPPED, "this member is shutting down, and knows no other host");
 				return;
 			}
 			// a host that still reaches the leader would have taken the call by now
 			if (this.count >= ATTEMPTS_IN_SPLIT && EntityCaller.this.network.isCutOff()) {
-				notCalled(Reason.NO_ROUTEE, "this node is on a side of a split that has no leader");
+				notCalled(Reason.NO_ROUTEE, "this member is on a side of a split that has no leader");
 				return;
 			}
 			long pause = Math.min(Routes.pauseAfter(++this.count), this.deadline - Timer.now());

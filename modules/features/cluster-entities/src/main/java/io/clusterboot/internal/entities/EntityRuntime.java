@@ -119,7 +119,7 @@ public final class EntityRuntime implements AutoCloseable {
 		}
 		checkRanges(types);
 		if (this.host != null) {
-			throw new IllegalStateException("This node hosts entities already");
+			throw new IllegalStateException("This member hosts entities already");
 		}
 		if (!types.isEmpty() && !this.stopping) {
 			EntityHost host = new EntityHost(types, this.network, this.settings, this.executor, this.observer,

@@ -48,14 +48,14 @@ final class ShardLog {
 		if (present.shardsMoved() > this.logged.shardsMoved()) {
 			Loggers.ENTITIES.info("Shards released: {} of type {}, {}. This member now holds {} of {}",
 					present.shardsMoved() - this.logged.shardsMoved(), present.type(),
-					draining ? "to go out of service" : "for a rebalance", present.shards(), Shards.COUNT);
+					draining ? "to leave the cluster" : "for a rebalance", present.shards(), Shards.COUNT);
 		}
 		if (present.shardsLost() > this.logged.shardsLost()) {
 			Loggers.ENTITIES
 				.warn("Shards lost: {} of type {}. The leader did not renew their lease in time, or this process was paused or stops. "
 						+ "Their entities were interrupted and discarded, and start again with their next call. Ids that are always on start at the next holder. "
 						+ "Unsaved fields are lost. Check that there is a leader. To tolerate longer pauses, "
-						+ "raise clusterboot.timeout-factor on all nodes",
+						+ "raise clusterboot.timeout-factor on all members",
 						present.shardsLost() - this.logged.shardsLost(), present.type());
 		}
 		if (present.listed() != null && present.shards() != this.logged.shards()) {

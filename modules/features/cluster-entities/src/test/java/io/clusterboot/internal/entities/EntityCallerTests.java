@@ -51,7 +51,7 @@ class EntityCallerTests implements EntityNetwork {
 		this.cutOff = true;
 		assertThat(callAfter(Integer.MAX_VALUE)).failsWithin(Patience.LIMIT)
 			.withThrowableThat()
-			.withMessageContaining("was not called: this node is on a side of a split that has no leader");
+			.withMessageContaining("was not called: this member is on a side of a split that has no leader");
 	}
 
 	@Test

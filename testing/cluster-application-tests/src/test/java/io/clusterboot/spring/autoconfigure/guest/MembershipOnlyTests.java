@@ -205,7 +205,7 @@ class MembershipOnlyTests {
 		this.member.run((first) -> this.member
 			.withPropertyValues("clusterboot.seed-nodes=" + first.getBean(Cluster.class).self().address())
 			.run((second) -> {
-				await().atMost(Patience.LIMIT).until(() -> output.getAll().contains("Local to each replica"));
+				await().atMost(Patience.LIMIT).until(() -> output.getAll().contains("Local to each member"));
 				await().atMost(Patience.LIMIT)
 					.until(() -> Thread.getAllStackTraces()
 						.keySet()

@@ -84,7 +84,7 @@ final class RandomShutdown {
 		this.running.remove(replica);
 		boolean last = this.running.isEmpty();
 		ClusterLocks holder = (last ? replica : this.any.among(this.running)).getBean(ClusterLocks.class);
-		String situation = this.running.size() + " other replicas";
+		String situation = this.running.size() + " other members";
 		BasketStore store = replica.getBean(BasketStore.class);
 		store.phase = this.any.of(100, 1000, Integer.MAX_VALUE / 4);
 		IntStream.range(0, CUSTOMERS).forEach((customer) -> add(replica, customer, customer + " with " + situation));
@@ -138,7 +138,7 @@ final class RandomShutdown {
 	 * Returns when the task runs. It uses each feature, in any order, once it resumes.
 	 */
 	private Task begin(ApplicationContext replica, Pool pool, Future<?> resume) throws InterruptedException {
-		String name = pool + " and " + this.running.size() + " other replicas";
+		String name = pool + " and " + this.running.size() + " other members";
 		int customer = this.any.random().nextInt(2 * CUSTOMERS);
 		this.running.forEach((other) -> cache(other, "catalog").get(name, () -> "old"));
 		List<ThrowingCallable> uses = new ArrayList<>(List.of(() -> add(replica, customer, name),

@@ -89,7 +89,7 @@ class ContactPointsOnPostgresTests {
 		}).until(() -> true);
 		assertThat(late.state().blockedBy()).singleElement()
 			.asString()
-			.startsWith("the table clusterboot_node: the row of this node cannot be written: ");
+			.startsWith("the table clusterboot_node: the row of this member cannot be written: ");
 		List<String> lines = output.getAll().substring(logged).lines().toList();
 		int intervals = (int) Duration.ofNanos(System.nanoTime() - start).toSeconds() / 10 + 1;
 		assertThat(lines).anyMatch((line) -> line.matches(".*Not in a cluster after .* clusterboot_node.*"))

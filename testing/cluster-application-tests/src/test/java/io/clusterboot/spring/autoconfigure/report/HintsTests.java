@@ -64,7 +64,7 @@ class HintsTests {
 			assertThat(hintIds(context)).map((id) -> id.replace("sse:" + HintsTests.class.getName() + "$", ""))
 				.containsExactlyInAnyOrder("Positions.emitter", "Positions.wrapped", "Positions.events",
 						"Positions.text", "Positions.declared", "Prices.all");
-			assertThat(report(context).hints().get(0).remedy()).contains("Server-Sent Events on any replica");
+			assertThat(report(context).hints().get(0).remedy()).contains("Server-Sent Events on any member");
 		});
 		streams.withPropertyValues("clusterboot.replica-report.accepted=sse:*").run((context) -> {
 			assertThat(hintIds(context)).isEmpty();

@@ -77,7 +77,7 @@ class ReplicaWatchTests {
 			.expectBody()
 			.json("""
 					{ "open": [ { "ids": [ "cache:prices" ],
-					    "consequence": "After a change on one replica, the others serve the old value.",
+					    "consequence": "After a change on one member, the others serve the old value.",
 					    "remedy": "Set `clusterboot.cache.names=prices`, and add `@EnableCaching`" } ],
 					  "accepted": [], "unmatched": [ "cache:tpyo" ], "hints": [], "unseen": "%s" }"""
 				.formatted(ReplicaReport.UNSEEN));
@@ -85,13 +85,13 @@ class ReplicaWatchTests {
 		start(Plain.class, "spring.application.name=billing");
 		start(Plain.class, "spring.application.name=shop", "clusterboot.roles=lighthouse");
 		await().atMost(TIMEOUT).until(() -> first.getBean(Cluster.class).state().members().size() == 3);
-		assertThat(log).doesNotContain("Local to each replica");
+		assertThat(log).doesNotContain("Local to each member");
 		assertThat(watchingThreads()).isEqualTo(others);
 
 		start(Plain.class, "spring.application.name=shop");
-		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each replica: cache:prices."));
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each member: cache:prices."));
 		client.get().uri("/login").exchange().expectStatus().isOk();
-		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each replica: http-sessions."));
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each member: http-sessions."));
 		assertThat(log.getAll()).containsOnlyOnce("replica: cache:prices").containsOnlyOnce("so far: [cache:tpyo]");
 		stop();
 		await().atMost(TIMEOUT).until(() -> watchingThreads() == others);
@@ -101,7 +101,7 @@ class ReplicaWatchTests {
 	void logsOnlyCachesIfTheOtherMemberIsAnotherApplication(CapturedOutput log) {
 		start(Admin.class, "spring.application.name=admin", "clusterboot.cache.names=stock");
 		start(Plain.class, "spring.application.name=shop");
-		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each replica: cache:prices."));
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each member: cache:prices."));
 		assertThat(log).doesNotContain("replica: job:");
 	}
 
@@ -110,9 +110,9 @@ class ReplicaWatchTests {
 		ConfigurableApplicationContext first = start(LazyShop.class, "clusterboot.replica-report.accepted=cache:tpyo");
 		start(Plain.class);
 		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("so far: [cache:tpyo]"));
-		assertThat(log).doesNotContain("Local to each replica");
+		assertThat(log).doesNotContain("Local to each member");
 		first.getBean(ConcurrentMapCacheManager.class);
-		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each replica: cache:prices."));
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each member: cache:prices."));
 	}
 
 	@Test
@@ -121,7 +121,7 @@ class ReplicaWatchTests {
 				"clusterboot.replica-report.strict=true");
 		start(Plain.class);
 		await().atMost(TIMEOUT)
-			.untilAsserted(() -> assertThat(log).contains("Possibly local to each replica: modulith-republication.",
+			.untilAsserted(() -> assertThat(log).contains("Possibly local to each member: modulith-republication.",
 					"No item of the replica report is open. The report cannot see state in your own fields"));
 	}
 

@@ -122,7 +122,7 @@ public final class IsolationWarnings {
 			return;
 		}
 		Loggers.MEMBERSHIP.atLevel(isOpenToOtherMachines(environment) ? Level.WARN : Level.INFO)
-			.log("All seed nodes are on loopback: {}. Replicas on another machine form a cluster of their own, which also "
+			.log("All seed nodes are on loopback: {}. Members on another machine form a cluster of their own, which also "
 					+ "runs each job. For several machines, list addresses that all of them reach in clusterboot.seed-nodes, "
 					+ "or replace that property with clusterboot.contact-points.jdbc=true", voters);
 	}
@@ -138,7 +138,7 @@ public final class IsolationWarnings {
 			.map(ResolvedSeed::entry)
 			.toList();
 		if (!remote.isEmpty()) {
-			Loggers.MEMBERSHIP.warn("Other machines cannot reach this node: {} is a loopback address, but the seed "
+			Loggers.MEMBERSHIP.warn("Other machines cannot reach this member: {} is a loopback address, but the seed "
 					+ "nodes {} are not. Configure clusterboot.security.secret, clusterboot.ssl.bundle, or "
 					+ "clusterboot.security.insecure=true in a network that you trust, "
 					+ "and do not set clusterboot.host to loopback", this.settings.address(), remote);
@@ -153,18 +153,18 @@ public final class IsolationWarnings {
 		}
 		boolean searches = !this.settings.seedNodes().isEmpty() || !this.settings.contactPoints().isEmpty();
 		if (!searches || isOnLoopback()) {
-			Loggers.MEMBERSHIP.warn("This node is alone in a container or on a cloud platform, and replicas elsewhere "
-					+ "cannot find it at {}. {}. For several replicas, configure "
+			Loggers.MEMBERSHIP.warn("This node is alone in a container or on a cloud platform, and members elsewhere "
+					+ "cannot find it at {}. {}. For several members, configure "
 					+ "clusterboot.seed-nodes or clusterboot.contact-points with addresses other than loopback, and "
 					+ "clusterboot.security.secret, clusterboot.ssl.bundle or clusterboot.security.insecure",
 					this.settings.address(), onlyWitnessVotes ? "They wait for the one that holds the witness"
-							: "Each replica then runs each job");
+							: "Each member then runs each job");
 		}
 		else if (this.settings.seedNodes().equals(List.of(this.settings.address()))
 				&& this.settings.address().host().equals(this.machine.name())) {
 			Loggers.MEMBERSHIP
-				.warn("The only seed node {} is the host name of this container. If replicas have the same "
-						+ "host name, each of them is a cluster of its own and runs each job. For a scaled service, "
+				.warn("The only seed node {} is the host name of this container. If members have the same "
+						+ "host name, each of them is a cluster of its own and runs each job. For several containers, "
 						+ "use clusterboot.contact-points.dns-name", this.settings.address());
 		}
 	}

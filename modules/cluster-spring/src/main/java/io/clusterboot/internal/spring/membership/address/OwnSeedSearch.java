@@ -109,7 +109,7 @@ public final class OwnSeedSearch {
 		while (ResolvedSeed.lookUp(List.of(expected), this.machine).get(0).local().isEmpty()) {
 			if (System.nanoTime() - deadline >= 0) {
 				warnNoVote(expected, "it is the name of this machine, but does not lead to one of its addresses. "
-						+ "If other nodes reach this node under it, set clusterboot.host and clusterboot.bind-host");
+						+ "If other members reach this member under it, set clusterboot.host and clusterboot.bind-host");
 				return seeds;
 			}
 			pause();
@@ -159,10 +159,10 @@ public final class OwnSeedSearch {
 		}
 		if (seed.isLoopbackEverywhere() && !fallback.isLoopback() && hasRemote(seeds)) {
 			return "the seed nodes on other machines do not reach it there. List each seed node under a name or an "
-					+ "address at which all nodes reach it";
+					+ "address at which all members reach it";
 		}
 		if (!certified.test(seed.entry().host())) {
-			return "the certificate of this node does not name that host. Add it to the subject alternative names, "
+			return "the certificate of this member does not name that host. Add it to the subject alternative names, "
 					+ "or set clusterboot.ssl.peer-name";
 		}
 		return null;
@@ -174,7 +174,7 @@ public final class OwnSeedSearch {
 
 	static String leadsToSeveralMachines(ResolvedSeed seed) {
 		return seed.describe() + " leads to several machines, but a seed node is one process with one vote. "
-				+ "List a name for each node, or use clusterboot.contact-points.dns-name=" + seed.entry().host();
+				+ "List a name for each seed node, or use clusterboot.contact-points.dns-name=" + seed.entry().host();
 	}
 
 	/**

@@ -49,7 +49,7 @@ class IsolationWarningsTests {
 			CapturedOutput output) {
 		ClusterSettings settings = settings(host, seeds).bindHost(bindHost).build();
 		new IsolationWarnings(settings, this.machine, false).checkAddress();
-		assertThat(output.getAll().contains("Other machines cannot reach this node")).isEqualTo(warns);
+		assertThat(output.getAll().contains("Other machines cannot reach this member")).isEqualTo(warns);
 	}
 
 	@ParameterizedTest
@@ -116,7 +116,7 @@ class IsolationWarningsTests {
 		ClusterSettings.Builder settings = settings("127.0.0.1", null)
 			.quorum(QuorumSettings.builder().mode(QuorumMode.WITNESS).build());
 		new IsolationWarnings(settings.build(), this.machine, true).checkAlone(1);
-		assertThat(output).as("the node has warned when it formed its group").doesNotContain("This node is alone");
+		assertThat(output).as("the member has warned when it formed its group").doesNotContain("This node is alone");
 		new IsolationWarnings(settings.contactPoints(List.of(List::of)).build(), this.machine, true).checkAlone(1);
 		assertThat(output).contains("They wait for the one that holds the witness").doesNotContain("runs each job");
 	}

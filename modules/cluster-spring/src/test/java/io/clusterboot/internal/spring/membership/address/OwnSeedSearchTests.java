@@ -58,7 +58,7 @@ class OwnSeedSearchTests {
 			127.0.0.1    | localhost localhost:7947 |            | localhost    | 127.0.0.1
 			127.0.0.1    | [::1]                    |            | ::1          | ::1
 			10.0.0.1     | localhost a:7947         |            | localhost    | 127.0.0.1
-			# several entries lead to the node, which takes one
+			# several entries lead to the member, which takes one
 			10.0.0.1     | a.example.org a b        |            | a            | 10.0.0.1
 			10.0.0.1     | 172.18.0.3 a b           |            | a            | 10.0.0.1
 			# the bind host distinguishes processes of one machine
@@ -125,7 +125,7 @@ class OwnSeedSearchTests {
 	void keepsTheAddressThatItsCertificateNames(CapturedOutput output) {
 		assertThat(this.search.find(OPEN, FakeMachine.seeds("a b"), null, "10.0.0.1"::equals).address())
 			.isEqualTo(OPEN);
-		assertThat(output).contains("seed node a:7946: the certificate of this node does not name that host");
+		assertThat(output).contains("seed node a:7946: the certificate of this member does not name that host");
 	}
 
 	@ParameterizedTest

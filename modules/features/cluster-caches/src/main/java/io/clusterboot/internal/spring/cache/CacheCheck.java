@@ -33,7 +33,7 @@ import org.springframework.cache.interceptor.CacheOperation;
 /** Finds the caches whose evictions stay on this member. It creates no cache. */
 public final class CacheCheck implements ReplicaCheck {
 
-	private static final String CONSEQUENCE = "After a change on one replica, the others serve the old value.";
+	private static final String CONSEQUENCE = "After a change on one member, the others serve the old value.";
 
 	/** More names than these are probably generated, so the remedy is a pattern. */
 	private static final int MAX_LISTED = 50;

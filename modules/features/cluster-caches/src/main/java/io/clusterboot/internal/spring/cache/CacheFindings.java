@@ -37,7 +37,7 @@ record CacheFindings(ClusterCaches caches, BeanFactory beans) {
 		String causes = causes(ClusterHolder.clusterIn(this.beans));
 		if (lagMs >= boundMs) {
 			return List.of(new Finding("clearing", lag + ", so it is cleared every " + boundMs + " ms. "
-					+ (causes.isEmpty() ? "Another node is slow, uncallable or outside the group" : causes)));
+					+ (causes.isEmpty() ? "Another member is slow, uncallable or outside the group" : causes)));
 		}
 		return List.of(causes.isEmpty() ? new Finding("coherent", lag) : new Finding("behind", lag + ". " + causes));
 	}

@@ -401,7 +401,7 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 			}
 			catch (UndeliveredException ex) {
 				// The attempt to send warns of it
-				Loggers.MESSAGING.debug("A transaction changes a cache while the node leaves", ex);
+				Loggers.MESSAGING.debug("A transaction changes a cache while the member leaves", ex);
 				this.lateWrites.ifPresent(LateWrites::report);
 			}
 		}
@@ -433,9 +433,9 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 			// The change has happened, so a failure of the call would mislead its caller
 			this.notices.warn("messaging.eviction-unsent",
 					"Eviction does not reach the other members: cache '" + message.cache() + "'. " + ex.getMessage()
-							+ ". This node asks them to clear their caches instead. A member that it cannot reach "
+							+ ". This member asks them to clear their caches instead. A member that it cannot reach "
 							+ "may serve the old value until it expires. "
-							+ "Finish work that writes before the node leaves.");
+							+ "Finish work that writes before the member leaves.");
 		}
 	}
 

@@ -149,14 +149,14 @@ final class StalenessBound {
 	private void report(boolean current, long lagNanos) {
 		if (!current && !this.behind) {
 			Loggers.MESSAGING
-				.info("Cache is cleared every {} ms: all listed caches. This node may have missed evictions for {} ms, because a "
+				.info("Cache is cleared every {} ms: all listed caches. This member may have missed evictions for {} ms, because a "
 						+ "member is unreachable, a node may run outside its group or has just joined, or this node is in no cluster. Expect more loads meanwhile. "
 						+ "If this lasts, restore the network, or start or remove a member that has ended.",
 						this.maxStalenessNanos / 1_000_000, lagNanos / 1_000_000);
 		}
 		else if (current && this.behind) {
 			Loggers.MESSAGING
-				.info("Cache keeps its values again: all listed caches. This node receives all evictions.");
+				.info("Cache keeps its values again: all listed caches. This member receives all evictions.");
 		}
 		this.behind = !current;
 	}

@@ -28,7 +28,7 @@ final class CacheQuery implements FeatureQuery {
 		List<Lookup.Row> rows = survey.ask(Question.CACHE, name, (member) -> true);
 		if (rows.isEmpty()) {
 			return new Coherence(false,
-					"This node knows no member that keeps a cache named '" + name + "' in its memory", rows);
+					"No known member keeps a cache named '" + name + "' in its memory", rows);
 		}
 		long coherent = count(rows, "coherent");
 		String verdict = (coherent == rows.size()) ? "is coherent"

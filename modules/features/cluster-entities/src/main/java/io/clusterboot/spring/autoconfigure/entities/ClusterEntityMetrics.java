@@ -34,20 +34,20 @@ final class ClusterEntityMetrics implements MeterBinder {
 	private record Meters(MeterRegistry registry, HostedEntities entities, String type) {
 
 		void register() {
-			gauge("shards", EntityStatistics::shards, "Shards that this node holds");
-			gauge("instances", EntityStatistics::entities, "Entities in the memory of this node");
+			gauge("shards", EntityStatistics::shards, "Shards that this member holds");
+			gauge("instances", EntityStatistics::entities, "Entities in the memory of this member");
 			gauge("queued", EntityStatistics::queued, "Calls and timers that wait in mailboxes");
 			counter("activations", EntityStatistics::activations, "Instances that were activated");
 			counter("passivations", EntityStatistics::passivations, "Instances that were passivated");
 			counter("discards", EntityStatistics::discards, "Instances that ended after a failure");
 			counter("rejections", EntityStatistics::rejections,
 					"Calls that found no room, or whose time ended in a mailbox");
-			counter("shards.moved", EntityStatistics::shardsMoved, "Shards that this node has released in order");
+			counter("shards.moved", EntityStatistics::shardsMoved, "Shards that this member has released in order");
 			counter("shards.lost", EntityStatistics::shardsLost,
 					"Shards whose entities were interrupted and discarded");
 			counter("timers.dropped", EntityStatistics::timersDropped, "Timers whose instance ended before they ran");
 			if (this.entities.isAlwaysOn(this.type)) {
-				gauge("listed", ofList(Listed::ids), "Ids that are always on, in the shards of this node");
+				gauge("listed", ofList(Listed::ids), "Ids that are always on, in the shards of this member");
 				gauge("failing", ofList(Listed::failing), "Listed ids that have failed at least twice in a row");
 			}
 			if (this.entities.isScheduled(this.type)) {

@@ -93,7 +93,7 @@ class SurveyTests {
 		assertThat(EntityQuery
 			.overview(new Survey(FakeCluster.state(1, host(7946, "Room")), null, UnaryOperator.identity()))
 			.hosts())
-			.containsExactly(new Unanswered("Room", "127.0.0.1:7946", "this node has no messaging. Ask another one"));
+			.containsExactly(new Unanswered("Room", "127.0.0.1:7946", "this member has no messaging. Ask another one"));
 	}
 
 	@Test

@@ -184,15 +184,15 @@ public final class ClusterBucket4jAutoConfiguration {
 				return (registry) -> {
 					for (Served by : Served.values()) {
 						FunctionCounter.builder("clusterboot.bucket4j.commands", buckets, (all) -> all.commands(by))
-							.description("Commands of this node, by what has served them")
+							.description("Commands of this member, by what has served them")
 							.tag("served", by.name().toLowerCase(Locale.ROOT))
 							.register(registry);
 					}
 					Gauge.builder("clusterboot.bucket4j.buckets", buckets, Buckets::count)
-						.description("Buckets in the memory of this node")
+						.description("Buckets in the memory of this member")
 						.register(registry);
 					Gauge.builder("clusterboot.bucket4j.size", buckets, Buckets::bytes)
-						.description("Memory of the buckets of this node")
+						.description("Memory of the buckets of this member")
 						.baseUnit(BaseUnits.BYTES)
 						.register(registry);
 				};

@@ -190,8 +190,8 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 			if (ex.reason() == Reason.STOPPED) {
 				this.topic.notices()
 					.log(Level.INFO, "messaging.websocket-after-leave",
-							"WebSocket message reaches only the browsers of this node: " + destination
-									+ ". The node has left the cluster. "
+							"WebSocket message reaches only the browsers of this member: " + destination
+									+ ". This member has left the cluster. "
 									+ "If other browsers need it, send it earlier in the shutdown, as in SmartLifecycle.stop()");
 				return true;
 			}

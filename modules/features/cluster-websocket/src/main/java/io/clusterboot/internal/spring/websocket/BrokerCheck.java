@@ -30,9 +30,9 @@ public record BrokerCheck(boolean shared) implements ReplicaCheck {
 			.filter((prefix) -> !prefix.startsWith("/"))
 			.map((prefix) -> "," + prefix + ((prefix.endsWith(".") || prefix.endsWith("/")) ? "**" : ".**"))
 			.collect(Collectors.joining("", "/**", ""));
-		return List.of(new LocalItem("websocket-broker", "A STOMP message reaches only the browsers of one replica.",
+		return List.of(new LocalItem("websocket-broker", "A STOMP message reaches only the browsers of one member.",
 				alone ? "Set `clusterboot.websocket.destinations=" + patterns
-						+ "`, unless code on each replica already sends to its own browsers"
+						+ "`, unless code on each member already sends to its own browsers"
 						: "Move the prefixes of enableSimpleBroker to the broker relay"));
 	}
 

@@ -135,8 +135,8 @@ final class SessionExchange implements TopicListener<Object> {
 		}
 		catch (UndeliveredException ex) {
 			Loggers.MESSAGING.atLevel((ex.reason() == Reason.STOPPED) ? Level.DEBUG : Level.WARN)
-				.log("SimpUserRegistry of other members lacks users of this node: {}. "
-						+ "Remove that cause, and restart this node", ex.getMessage());
+				.log("SimpUserRegistry of other members lacks users of this member: {}. "
+						+ "Remove that cause, and restart this member", ex.getMessage());
 		}
 	}
 

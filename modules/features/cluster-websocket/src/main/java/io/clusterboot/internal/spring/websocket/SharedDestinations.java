@@ -124,7 +124,7 @@ final class SharedDestinations {
 				&& forms.anyMatch((form) -> SLASHES.match(rule.loose(), loosely(form))));
 		if (meant) {
 			this.notices.warnOnce("messaging.websocket-destination-unlisted", rule.pattern(),
-					"WebSocket messages reach only the browsers of this node: " + listable + ". '" + rule.pattern()
+					"WebSocket messages reach only the browsers of this member: " + listable + ". '" + rule.pattern()
 							+ "' in " + BrokerBridge.PROPERTY + " does not match this destination. "
 							+ "If they should reach all members, list it, or a pattern that ends with /**");
 		}

@@ -19,7 +19,7 @@ public final class HibernateCheck implements ReplicaCheck {
 			.entrySet()
 			.stream()
 			.map((region) -> new LocalItem("region:" + region.getKey(),
-					"After a change on one replica, Hibernate reads the old data on the others.",
+					"After a change on one member, Hibernate reads the old data on the others.",
 					region.getValue().equals(RegionCheck.UNLISTED) ? enable
 							: "Mend the regions that " + region.getValue() + ". " + enable))
 			.toList();
