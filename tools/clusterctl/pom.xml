@@ -85,6 +85,7 @@
 								<filter>
 									<artifact>io.clusterboot:cluster-core</artifact>
 									<includes>
+										<include>io/clusterboot/internal/logging/EvidenceText.class</include>
 										<include>io/clusterboot/internal/logging/Printable.class</include>
 										<include>io/clusterboot/internal/secret/*</include>
 										<include>io/clusterboot/ClusterException.class</include>

@@ -97,7 +97,8 @@ class OperatorQuestionsIT {
 		awaitEndpoint(seed, "/cluster/history", "is REMOVED");
 		Node later = member();
 		String reason = crashed.address() + " was declared DOWN by the leader " + seed.address();
-		awaitEndpoint(later, "/cluster/" + crashed.address() + "/why", reason, "CRASHED, reported by", "is REMOVED");
+		awaitEndpoint(later, "/cluster/" + crashed.address() + "/why", reason,
+				"its port refuses connections, reported by", "is REMOVED");
 		assertThat(ctl(0, later.address(), "history", "--since", "1h", "--type", "downed,removed")).contains(reason)
 			.hasLineCount(2);
 		Page page = dashboard(later);

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.clusterboot.internal.logging.EvidenceText;
 import io.clusterboot.internal.logging.Printable;
 
 /** Reads and formats the answers of the endpoint. */
@@ -121,7 +122,7 @@ final class Report {
 			keysWaitReason(cluster)
 				.ifPresent((reason) -> problems.add("In the group of " + text(cluster, "leader") + ": " + reason));
 			list(cluster, "unreachable").forEach((report) -> problems.add(text(report, "member") + " is unreachable: "
-					+ text(report, "evidence") + ", reported by " + text(report, "observedBy")));
+					+ EvidenceText.of(text(report, "evidence"), text(report, "observedBy"))));
 			if (cluster.has("uncallable")) {
 				list(cluster, "uncallable").forEach((report) -> problems.add(self + " cannot connect to "
 						+ text(report, "member") + ", although that member is reachable: " + text(report, "cause")));
@@ -179,7 +180,7 @@ final class Report {
 				+ switch (text(voter, "state")) {
 					case "refuses" -> "it refuses connections";
 					case "silent" -> "it does not answer";
-					case "votes-elsewhere" -> "it is in another group";
+					case "votes-elsewhere" -> "it answers, but is not a member of that group";
 					default -> text(voter, "state");
 				};
 	}

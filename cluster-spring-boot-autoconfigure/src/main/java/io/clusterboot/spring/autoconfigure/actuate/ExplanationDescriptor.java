@@ -19,6 +19,7 @@ import io.clusterboot.Voter;
 import io.clusterboot.internal.health.HarmlessTexts;
 import io.clusterboot.internal.health.UncallableMember;
 import io.clusterboot.internal.history.HistoryEntryType;
+import io.clusterboot.internal.logging.EvidenceText;
 import io.clusterboot.internal.publishing.KeyWait;
 import io.clusterboot.internal.spring.endpoint.Harmless;
 import io.clusterboot.internal.transport.HostLookup;
@@ -84,8 +85,8 @@ record ExplanationDescriptor(@Harmless String address, boolean member, String an
 		String status = member.address() + " is a member, with status " + member.status();
 		for (Unreachability report : state.unreachable()) {
 			if (report.member().equals(member.id())) {
-				return status + ". It is unreachable: " + report.evidence() + ", reported by "
-						+ report.observedBy().stream().map(NodeId::address).toList();
+				return status + ". It is unreachable: " + EvidenceText.of(report.evidence().name(),
+						report.observedBy().stream().map(NodeId::address).toList());
 			}
 		}
 		if (member.status() == MemberStatus.UP) {

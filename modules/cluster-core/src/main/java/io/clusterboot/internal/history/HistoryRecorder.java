@@ -20,6 +20,7 @@ import io.clusterboot.PrimaryGainedEvent;
 import io.clusterboot.PrimaryLostEvent;
 import io.clusterboot.Unreachability;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.logging.EvidenceText;
 
 /** Records the events of a node in its {@link History}. Used by the event thread. */
 public final class HistoryRecorder implements Consumer<ClusterEvent> {
@@ -70,8 +71,8 @@ public final class HistoryRecorder implements Consumer<ClusterEvent> {
 		else if (event instanceof MemberUnreachableEvent change) {
 			Unreachability report = change.unreachability();
 			record(HistoryEntryType.UNREACHABLE, change.member().address(),
-					"is unreachable: " + report.evidence() + ", reported by "
-							+ report.observedBy().stream().limit(MAX_OBSERVERS).map(NodeId::address).toList());
+					"is unreachable: " + EvidenceText.of(report.evidence().name(),
+							report.observedBy().stream().limit(MAX_OBSERVERS).map(NodeId::address).toList()));
 		}
 		else if (event instanceof MemberReachableEvent change) {
 			record(HistoryEntryType.REACHABLE, change.member().address(), "is reachable again");

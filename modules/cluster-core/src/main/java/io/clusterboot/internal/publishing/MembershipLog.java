@@ -18,6 +18,7 @@ import io.clusterboot.MemberReachableEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.MemberUnreachableEvent;
 import io.clusterboot.MembershipEndedEvent;
+import io.clusterboot.internal.logging.EvidenceText;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.time.Lateness;
@@ -101,8 +102,8 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 					(previous != null) ? ", was " + previous : "");
 		}
 		else if (event instanceof MemberUnreachableEvent change) {
-			this.logger.warn("{} is unreachable: {}, reported by {}{}", change.member().id(),
-					change.unreachability().evidence(), change.unreachability().observedBy(),
+			this.logger.warn("{} is unreachable: {}{}", change.member().id(),
+					EvidenceText.of(change.unreachability().evidence().name(), change.unreachability().observedBy()),
 					(change.unreachability().evidence() == Evidence.CRASHED) ? ""
 							: ". " + this.lateness.explainOr(SILENT_MEMBER));
 		}

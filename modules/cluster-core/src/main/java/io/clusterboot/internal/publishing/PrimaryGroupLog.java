@@ -330,7 +330,7 @@ final class PrimaryGroupLog {
 		List<String> reasons = missing.stream().map((voter) -> voter.address() + switch (voter.state()) {
 			case REFUSES -> " refuses connections";
 			case SILENT -> " does not answer";
-			case VOTES_HERE, VOTES_ELSEWHERE -> " is in another group";
+			case VOTES_HERE, VOTES_ELSEWHERE -> " answers, but is not a member of this group";
 		}).toList();
 		String next;
 		if (takeOver != null) {
