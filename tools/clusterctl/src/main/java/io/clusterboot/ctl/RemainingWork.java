@@ -29,10 +29,12 @@ final class RemainingWork {
 		List<JsonObject> singletons = ownedBy(member, Report.list(cluster, "singletons"));
 		List<JsonObject> locks = Report.list(cluster, "locks");
 		List<String> work = new ArrayList<>();
-		if (!singletons.isEmpty()) {
-			add(work, "running jobs", ownedBy(member, jobs.get()).stream().filter(JobReport::isRunning).toList());
-		}
-		add(work, "singletons", singletons);
+		List<JsonObject> running = singletons.isEmpty() ? List.of()
+				: ownedBy(member, jobs.get()).stream().filter(JobReport::isRunning).toList();
+		List<String> named = running.stream().map((job) -> Report.text(job, "singleton")).toList();
+		add(work, "running jobs", running);
+		add(work, "singletons",
+				singletons.stream().filter((entry) -> !named.contains(Report.text(entry, "name"))).toList());
 		if (Report.list(cluster, "members").stream().filter(member::matches).anyMatch(RemainingWork::hostsEntities)) {
 			addShards(work, member, hosts.get());
 		}

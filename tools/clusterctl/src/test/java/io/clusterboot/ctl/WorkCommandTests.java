@@ -248,7 +248,7 @@ class WorkCommandTests {
 	@Test
 	void drainShowsOnceWhatItWaitsFor() {
 		assertThat(run("drain a:1 --timeout 1s")).isEqualTo(1);
-		String work = "waits for running jobs 'bill[eu]'; singletons 'bill'; locks 'invoice-1'";
+		String work = "waits for running jobs 'bill[eu]'; locks 'invoice-1'";
 		assertThat(this.err.toString().lines()).containsExactly("a:1 " + work,
 				"Timed out: a:1 has not left yet. It continues to drain, and " + work);
 		assertThat(this.out.toString()).isEmpty();
