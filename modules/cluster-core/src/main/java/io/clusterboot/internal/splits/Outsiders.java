@@ -229,6 +229,11 @@ final class Outsiders {
 		return select(Outsider::isSplit).map(AlarmRule::cause).max(Enum::compareTo).orElse(AlarmRule.Cause.SLOWNESS);
 	}
 
+	/** Returns whether each node that makes a split has another secret. */
+	boolean onlySecretsDiffer() {
+		return select(Outsider::isSplit).allMatch((node) -> node.answer() == Answer.DISTRUSTS);
+	}
+
 	/** Describes the listed addresses that have long been silent. */
 	List<String> silentListed() {
 		return describe((node) -> AlarmRule.isSilentContactPoint(node, this.view));

@@ -39,7 +39,8 @@ record Reply(Answer answer, String detail) {
 			// These may come from a sidecar in front of a process that does not run.
 			case RESET, CLOSED, PROTOCOL, SECURITY -> held ? Answer.GIVES_UP : Answer.REFUSES;
 		};
-		return new Reply(answer, "does not answer (" + detail + ")");
+		return new Reply(answer,
+				((answer == Answer.DISTRUSTS) ? "is not accepted (" : "does not answer (") + detail + ")");
 	}
 
 	enum Answer {

@@ -308,10 +308,7 @@ public final class SplitWatch {
 
 	private synchronized List<Problem> findProblems() {
 		update();
-		return this.running
-				? describe().map((nodes) -> new Problem(Problem.Type.SPLIT, "The cluster is split: " + nodes))
-					.stream()
-					.toList()
+		return this.running ? describe().map((message) -> new Problem(Problem.Type.SPLIT, message)).stream().toList()
 				: List.of();
 	}
 
@@ -320,7 +317,15 @@ public final class SplitWatch {
 		if (this.rival != null) {
 			nodes.add(this.rival.address() + SHARED);
 		}
-		return nodes.isEmpty() ? Optional.empty() : Optional.of(enumerate(nodes)
+		if (nodes.isEmpty()) {
+			return Optional.empty();
+		}
+		if (this.rival == null && this.outsiders.onlySecretsDiffer()) {
+			return Optional.of("A node with another secret is running: " + enumerate(nodes)
+					+ ". Events and evictions do not pass between that node and this one. "
+					+ "Give both the same clusterboot.security.secret and clusterboot.name");
+		}
+		return Optional.of("The cluster is split: " + enumerate(nodes)
 				+ ". Events and evictions do not cross the split, and only one side has jobs, locks and entities. "
 				+ advice());
 	}
@@ -358,8 +363,8 @@ public final class SplitWatch {
 	private void reportSilent() {
 		List<String> silent = this.outsiders.silentListed();
 		if (silent.size() > this.reportedSilent) {
-			String advice = this.lateness
-				.explainOr("If the application runs there, check the firewall for that port, as its evictions do not arrive");
+			String advice = this.lateness.explainOr(
+					"If the application runs there, check the firewall for that port, as its evictions do not arrive");
 			this.logging.execute(() -> Loggers.MEMBERSHIP.warn("A contact point has never answered: {}. {}",
 					enumerate(silent), advice));
 		}
@@ -374,7 +379,7 @@ public final class SplitWatch {
 			this.reportedAt = now;
 			String readiness = (this.wasPrimary || this.outsiders.unmet().isEmpty()) ? ""
 					: ". This node does not become ready meanwhile";
-			this.logging.execute(() -> Loggers.MEMBERSHIP.warn("The cluster is split: {}{}", split.get(), readiness));
+			this.logging.execute(() -> Loggers.MEMBERSHIP.warn("{}{}", split.get(), readiness));
 		}
 		else if (split.isEmpty() && this.reportedAt != Validity.NEVER) {
 			this.reportedAt = Validity.NEVER;

@@ -82,6 +82,22 @@ class SplitWatchTests {
 		assertThat(this.watch.problems()).hasSize(late ? 0 : 1).allMatch((split) -> split.message().contains("proxy"));
 	}
 
+	@Test
+	void aNodeWithAnotherSecretIsNotCalledASplit() {
+		this.watch.start(true);
+		leadWithVoters(OTHER);
+		for (int round = 0; round < 10; round++) {
+			this.watch.onLookup(List.of(OTHER), null, this.clock.addAndGet(3000), true);
+			this.watch.onFailure(OTHER, new Input.CallFailed(1, Disconnect.OTHER_SECRET, "the secret differs"));
+		}
+		assertThat(this.watch.problems()).singleElement()
+			.extracting((problem) -> problem.message())
+			.asString()
+			.startsWith("A node with another secret is running: 10.0.0.2:1 is not accepted (the secret differs)")
+			.contains("clusterboot.security.secret")
+			.doesNotContain("split", "firewall");
+	}
+
 	/** The calls to a frozen process fail in the order of the first row. */
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
