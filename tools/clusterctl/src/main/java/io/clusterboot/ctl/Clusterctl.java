@@ -400,7 +400,7 @@ public final class Clusterctl {
 			}
 			catch (CommandException ex) {
 				if (answered) {
-					write(this.err, List.of(ex.getMessage() + ". Retrying"));
+					write(this.err, List.of(Printable.clause(ex.getMessage()) + ". Retrying"));
 				}
 				answered = false;
 			}

@@ -44,7 +44,8 @@ class InvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<InvalidSetti
 			"clusterboot.host",
 			"Set clusterboot.host to a host name or an IP address of this machine that the other members can reach. "
 					+ "To listen on all interfaces, use clusterboot.bind-host instead.",
-			"clusterboot.seed-nodes", "Set clusterboot.seed-nodes to addresses (host:port) that each lead to one process.",
+			"clusterboot.seed-nodes",
+			"Set clusterboot.seed-nodes to addresses (host:port) that each lead to one process.",
 			"clusterboot.ssl.bundle",
 			"Configure an SSL bundle with a key store and a trust store, for example with the properties "
 					+ "spring.ssl.bundle.pem.*, and set clusterboot.ssl.bundle to its name.");

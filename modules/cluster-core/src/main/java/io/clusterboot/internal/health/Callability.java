@@ -159,8 +159,9 @@ public final class Callability implements NodeMonitor {
 		boolean answered = failure.answered;
 		boolean over = answered || !shouldAnswer(failure.member, state);
 		if (over && failure.warningRound > 0) {
-			actions.add(() -> this.logger.info(answered ? "This member can connect to {} again"
-					: "This member no longer tries to connect to {}: it is leaving, is unreachable or is gone",
+			actions.add(() -> this.logger.info(
+					answered ? "This member can connect to {} again"
+							: "This member no longer tries to connect to {}: it is leaving, is unreachable or is gone",
 					failure.member.address()));
 		}
 		return over;

@@ -2,6 +2,8 @@ package io.clusterboot.internal.logging;
 
 import java.util.HexFormat;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Escapes text of users, so that it cannot forge a log line or a terminal sequence. The
  * {@link Loggers} do this for all that they write. Call it for text that is shown in
@@ -39,6 +41,16 @@ public final class Printable {
 			}
 		}
 		return escaped.toString();
+	}
+
+	/**
+	 * Returns the text of another program, such as the message of an exception, as a part
+	 * of a sentence.
+	 * @param text any text or exception
+	 * @return the text without its final full stop
+	 */
+	public static String clause(@Nullable Object text) {
+		return String.valueOf(text).strip().replaceFirst("(?<!\\.)\\.$", "");
 	}
 
 	private static boolean needsEscape(char c) {

@@ -16,6 +16,7 @@ import java.util.function.ObjLongConsumer;
 import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.LeaseResult;
 import io.clusterboot.internal.protocol.Output;
@@ -120,8 +121,7 @@ final class Leases {
 	/** Returns the message of a failure as a part of a sentence. */
 	private static String describe(Throwable failure) {
 		String message = failure.getMessage();
-		return (message == null || failure instanceof Error) ? failure.toString()
-				: message.strip().replaceFirst("\\.$", "");
+		return Printable.clause((message == null || failure instanceof Error) ? failure : message);
 	}
 
 	private LeaseResult perform(Output.LeaseRequest request) {

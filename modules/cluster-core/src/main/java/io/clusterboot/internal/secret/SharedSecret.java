@@ -16,6 +16,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.logging.Printable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,7 +167,7 @@ public final class SharedSecret {
 		return new IllegalStateException(
 				"This Java runtime cannot derive a key from the shared secret, which needs "
 						+ "the SHA-256 of the provider SUN and the Ed25519 of SunEC (module jdk.crypto.ec): "
-						+ cause.getMessage()
+						+ Printable.clause(cause.getMessage())
 						+ ". A runtime in FIPS mode may lack them. Use certificates there (clusterboot.ssl.bundle)",
 				cause);
 	}

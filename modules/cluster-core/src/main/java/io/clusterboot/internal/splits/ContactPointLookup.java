@@ -32,6 +32,7 @@ import io.clusterboot.internal.joining.LoopbackSeeds;
 import io.clusterboot.internal.joining.SignsOfLife;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.splits.ContactPointRegistry.Entry;
 import io.clusterboot.internal.time.Pacing;
@@ -353,7 +354,7 @@ public final class ContactPointLookup {
 	/** Also takes errors of the application, which would end all further lookups. */
 	private static String problem(ContactPointProvider provider, Throwable failure) {
 		Loggers.NETWORK.debug("The lookup of {} failed", provider, failure);
-		return provider + ": " + Objects.requireNonNullElse(failure.getMessage(), failure);
+		return provider + ": " + Printable.clause(Objects.requireNonNullElse(failure.getMessage(), failure));
 	}
 
 }

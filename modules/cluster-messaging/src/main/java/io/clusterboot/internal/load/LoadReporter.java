@@ -17,6 +17,7 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.logging.Printable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,7 +109,7 @@ public final class LoadReporter implements AutoCloseable {
 		catch (RuntimeException | Error ex) {
 			// it would end all further reports, also that of an OutOfMemoryError
 			this.notices.warn("membership.report-failed",
-					"This member could not report to the other members: " + ex
+					"This member could not report to the other members: " + Printable.clause(ex)
 							+ ". Other members may show outdated data for it. "
 							+ "If this repeats, report a bug unless the cause is an OutOfMemoryError",
 					ex);
@@ -130,8 +131,11 @@ public final class LoadReporter implements AutoCloseable {
 		}
 		catch (RuntimeException ex) {
 			// an exception would end the timer
-			this.notices.warn("membership.load-failed", "The load of this member could not be sampled: " + ex
-					+ ". Other members may show outdated data for it. If this repeats, report it as a bug", ex);
+			this.notices
+				.warn("membership.load-failed",
+						"The load of this member could not be sampled: " + Printable.clause(ex)
+								+ ". Other members may show outdated data for it. If this repeats, report it as a bug",
+						ex);
 		}
 		catch (LinkageError ex) {
 			// a restart would not add the module jdk.management

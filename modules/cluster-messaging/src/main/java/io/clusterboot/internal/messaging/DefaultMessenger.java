@@ -18,6 +18,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.messaging.Failover;
@@ -249,8 +250,10 @@ public final class DefaultMessenger implements Messenger {
 				sending.ended(failure);
 			}
 			catch (RuntimeException ex) {
-				this.notices.warn("messaging.observation-failed", "The observation of a message failed: " + ex
-						+ ". The message is not affected, but its trace or its metrics may be missing", ex);
+				this.notices.warn("messaging.observation-failed",
+						"The observation of a message failed: " + Printable.clause(ex)
+								+ ". The message is not affected, but its trace or its metrics may be missing",
+						ex);
 			}
 		}
 	}

@@ -10,6 +10,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.offers.Offer;
 import io.clusterboot.internal.offers.Offers;
 import io.clusterboot.internal.transport.Envelope;
@@ -129,7 +130,7 @@ final class Handlers {
 				this.notices
 					.log(Level.WARN, "messaging.ask-unread", message.handler(), "An ask cannot be read: handler '"
 							+ message.handler() + "', it came from " + sender.address() + ". " + reason + ": "
-							+ shorten(detail) + ". A router asks another member if there is one. "
+							+ Printable.clause(shorten(detail)) + ". A router asks another member if there is one. "
 							+ "If the class of the payload differs between the two members, complete the update or roll it back",
 							null);
 			}

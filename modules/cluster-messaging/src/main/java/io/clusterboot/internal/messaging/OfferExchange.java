@@ -22,6 +22,7 @@ import io.clusterboot.internal.feature.Alarm;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.offers.Offers;
 import io.clusterboot.internal.offers.Offers.Listed;
 import io.clusterboot.internal.serving.ServingMembers;
@@ -137,7 +138,7 @@ final class OfferExchange implements AutoCloseable {
 		// the membership and the callability report a member that does not answer
 		this.notices.log((failure instanceof UndeliveredException) ? Level.DEBUG : Level.WARN,
 				"messaging.offers-unread", member.toString(),
-				"The handlers of " + member.address() + " are unknown: " + failure
+				"The handlers of " + member.address() + " are unknown: " + Printable.clause(failure)
 						+ ". Routers choose other members for one-way messages until they are known. "
 						+ "If that member has too many handlers, give it fewer. Otherwise report this as a bug",
 				null);

@@ -49,7 +49,8 @@ final class PendingAsks {
 	}
 
 	private static String timeoutDetail(NodeId peer, @Nullable String cause) {
-		return peer + " did not answer in time" + ((cause != null) ? ": this member cannot connect to it: " + cause : "");
+		return peer + " did not answer in time"
+				+ ((cause != null) ? ": this member cannot connect to it: " + cause : "");
 	}
 
 	long nextCorrelation() {

@@ -134,8 +134,10 @@ public final class SharedState<T> implements AutoCloseable {
 			.log(lasting ? Level.WARN : Level.DEBUG, "membership.state-unsent", this.handler,
 					"Another member does not show the " + this.handler.substring(this.handler.indexOf('.') + 1)
 							+ " of this member: " + failure.getMessage()
-							+ (lasting ? ". Only the display is affected, and the endpoint of this member has the data. "
-									+ "For this report, that property needs at least 32 KB" : ""),
+							+ (lasting
+									? ". Only the display is affected, and the endpoint of this member has the data. "
+											+ "For this report, that property needs at least 32 KB"
+									: ""),
 					null);
 		return "";
 	}

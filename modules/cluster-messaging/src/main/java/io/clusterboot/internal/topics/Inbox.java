@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.topics.protocol.Delivery;
 import io.clusterboot.topics.TopicGapEvent;
 import io.clusterboot.topics.TopicListener;
@@ -221,9 +222,9 @@ final class Inbox<T> {
 		}
 		catch (Throwable ex) {
 			if (!listenerFailed.get()) {
-				this.runtime.notices.log(
-						Level.WARN, "messaging.observation-failed", this.topic, "The observation of a message failed: "
-								+ ex + ". The message is not affected, but its trace or its metrics may be missing",
+				this.runtime.notices.log(Level.WARN, "messaging.observation-failed", this.topic,
+						"The observation of a message failed: " + Printable.clause(ex)
+								+ ". The message is not affected, but its trace or its metrics may be missing",
 						ex);
 			}
 		}
@@ -303,10 +304,11 @@ final class Inbox<T> {
 
 	private void onListenerFailed(NodeId publisher, Throwable failure) {
 		this.counters.failed.increment();
-		this.runtime.notices.log(Level.WARN, "messaging.topic-listener-failed", this.topic,
-				"A listener of topic '" + this.topic + "' failed on a message of " + publisher.address() + ": "
-						+ failure + ". The listener is not called again for that message",
-				failure);
+		this.runtime.notices
+			.log(Level.WARN, "messaging.topic-listener-failed", this.topic,
+					"A listener of topic '" + this.topic + "' failed on a message of " + publisher.address() + ": "
+							+ Printable.clause(failure) + ". The listener is not called again for that message",
+					failure);
 	}
 
 	private final class Subscriber implements TopicSubscription {

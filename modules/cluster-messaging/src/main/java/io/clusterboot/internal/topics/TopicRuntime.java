@@ -26,6 +26,7 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.messaging.Detour;
 import io.clusterboot.internal.messaging.InternalHandlers;
@@ -173,7 +174,8 @@ final class TopicRuntime {
 			task.run();
 		}
 		catch (RuntimeException | Error ex) {
-			this.notices.log(Level.ERROR, "messaging.topic-task-failed", "", "A task of the topics failed: " + ex
+			this.notices.log(Level.ERROR, "messaging.topic-task-failed", "", "A task of the topics failed: "
+					+ Printable.clause(ex)
 					+ ". Restart the application if this repeats, and report a bug unless the cause is an OutOfMemoryError",
 					ex);
 			this.alarm.setFor(Timer.now() + RETRY_MS);

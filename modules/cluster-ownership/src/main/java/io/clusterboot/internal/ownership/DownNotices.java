@@ -9,6 +9,7 @@ import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.ownership.v1.OwnershipDown;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.time.Pacing;
@@ -76,7 +77,7 @@ final class DownNotices {
 		else if (failure != null) {
 			Loggers.OWNERSHIP.warn(
 					"{} has joined again after the command down, and may have kept its keys: {}. Stop its process",
-					downed.address(), failure.getMessage());
+					downed.address(), Printable.clause(failure.getMessage()));
 		}
 	}
 

@@ -9,6 +9,7 @@ import com.google.protobuf.MessageLite;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -84,8 +85,8 @@ final class Outbox {
 		Reason reason = failure.reason();
 		if (reason == Reason.PAYLOAD_TOO_LARGE || reason == Reason.NOT_ENCODABLE || reason == Reason.QUEUE_FULL) {
 			this.notices.log(Level.WARN, "ownership.message-unsent", reason + message.getClass()
-				.getName(), "A message about singletons and locks was not sent to " + to + ": " + failure.getMessage()
-						+ ". If that continues, their leases expire"
+				.getName(), "A message about singletons and locks was not sent to " + to + ": "
+						+ Printable.clause(failure.getMessage()) + ". If that continues, their leases expire"
 						+ ((reason == Reason.QUEUE_FULL) ? ". Check whether that member is frozen or overloaded" : ""),
 					null);
 		}

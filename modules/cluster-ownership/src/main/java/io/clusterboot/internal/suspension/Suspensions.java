@@ -30,6 +30,7 @@ import io.clusterboot.internal.feature.SuspensionStore;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.ownership.DaemonThreads;
 import io.clusterboot.internal.suspension.SuspensionProtocol.Request;
 import io.clusterboot.internal.time.LeaseTimes;
@@ -361,7 +362,7 @@ public final class Suspensions implements AutoCloseable {
 		Loggers.OWNERSHIP.debug("The witness has not answered a request for suspensions", ex);
 		if (!this.protocol.unsaved().isEmpty()) {
 			this.notices.warn("ownership.suspension-not-stored",
-					"A pause, its end or a lockAtLeastFor is not stored yet: " + ex.getMessage()
+					"A pause, its end or a lockAtLeastFor is not stored yet: " + Printable.clause(ex.getMessage())
 							+ ". The members remember it, and this one tries again. "
 							+ "Restore the witness before you stop all members");
 		}

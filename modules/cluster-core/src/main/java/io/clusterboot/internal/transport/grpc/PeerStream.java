@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.grpc.Attributes;
 import io.netty.channel.EventLoop;
@@ -202,7 +203,8 @@ abstract class PeerStream {
 	}
 
 	private void onWriterFailed(Throwable failure) {
-		notices.warn("network.no-direct-memory", "A message was lost for lack of direct memory: " + failure.getMessage()
+		notices.warn("network.no-direct-memory", "A message was lost for lack of direct memory: "
+				+ Printable.clause(failure.getMessage())
 				+ ". Its stream is closed, and the next message opens a new one. Raise -XX:MaxDirectMemorySize");
 		fail(Disconnect.RESET, "a message could not be written: " + failure);
 	}

@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.logging.Printable;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.netty.channel.ChannelHandler;
@@ -89,7 +90,7 @@ final class Sockets extends ChannelInboundHandlerAdapter {
 		catch (LinkageError | RuntimeException ex) {
 			hide();
 			this.notices.warnOnce("network.direct-writes-off", "",
-					"Direct writes are off, because Netty or gRPC is not as expected: " + ex
+					"Direct writes are off, because Netty or gRPC is not as expected: " + Printable.clause(ex)
 							+ ". gRPC writes the messages instead, which is slower. "
 							+ "Use the versions that Spring Boot manages, or set clusterboot.direct-writes=false");
 			return null;

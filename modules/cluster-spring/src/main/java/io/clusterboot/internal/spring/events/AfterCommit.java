@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.spring.transactions.OpenTransactions;
 import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
 import io.clusterboot.internal.spring.transactions.Transaction;
@@ -146,7 +147,7 @@ final class AfterCommit {
 				AfterCommit.this.topic.notices()
 					.warn("messaging.event-after-leave",
 							"A @ClusterWide event was not sent, because this node left before the commit. "
-									+ "The other members are notified of a gap: " + ex.getMessage()
+									+ "The other members are notified of a gap: " + Printable.clause(ex.getMessage())
 									+ ". Let such work end earlier in the shutdown, as in SmartLifecycle.stop() instead of @PreDestroy");
 			}
 			finally {

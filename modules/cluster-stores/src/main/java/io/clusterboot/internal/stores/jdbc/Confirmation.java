@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 
+import io.clusterboot.internal.logging.Printable;
 import org.postgresql.util.PSQLWarning;
 import org.postgresql.util.ServerErrorMessage;
 
@@ -69,8 +70,10 @@ enum Confirmation {
 		}
 		for (SQLWarning warning = write.getWarnings(); warning != null; warning = warning.getNextWarning()) {
 			if (!DRIVER_PRESENT || !Origin.isHarmless(warning)) {
-				throw new SQLException("the write is not confirmed, because the database has warned: "
-						+ warning.getMessage() + ". Check its synchronous standby", SqlFailure.CANCELLED);
+				throw new SQLException(
+						"the write is not confirmed, because the database has warned: "
+								+ Printable.clause(warning.getMessage()) + ". Check its synchronous standby",
+						SqlFailure.CANCELLED);
 			}
 		}
 	}

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -79,7 +80,7 @@ public final class Connections implements AutoCloseable {
 	/** Returns the reason for the failure of a call, in the words of the driver. */
 	public static String reason(RuntimeException ex) {
 		Throwable cause = (ex instanceof DataAccessException failure) ? failure.getMostSpecificCause() : ex;
-		return (cause.getMessage() != null) ? cause.getMessage() : cause.toString();
+		return Printable.clause((cause.getMessage() != null) ? cause.getMessage() : cause);
 	}
 
 	/** Returns whether a call has failed for lack of a table or a privilege. */

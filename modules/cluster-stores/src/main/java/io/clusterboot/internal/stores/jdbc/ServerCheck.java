@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.logging.Printable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +110,7 @@ final class ServerCheck {
 				throw ex;
 			}
 			this.notices.warnOnce("membership.witness-unidentified", "",
-					"The witness cannot tell the servers of its database apart: " + ex.getMessage()
+					"The witness cannot tell the servers of its database apart: " + Printable.clause(ex.getMessage())
 							+ ". Two members can lead after a failover to an asynchronous replica. Let the user of "
 							+ "the database execute pg_control_system, pg_current_wal_lsn and pg_walfile_name");
 			return ServerKind.withoutName(Confirmation.POSTGRESQL);

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.stores.lease.AbstractLeaseStore;
 import io.clusterboot.internal.stores.lease.Addition;
 import io.clusterboot.internal.stores.lease.Lease;
@@ -57,7 +58,7 @@ public final class KubernetesLeaseStore extends AbstractLeaseStore {
 		catch (RuntimeException ex) {
 			Loggers.MEMBERSHIP.warn("The witness in Kubernetes does not work: {}. The cluster may have no leader. "
 					+ "Check that the API is reachable, and that the service account may create, get and patch "
-					+ "leases in coordination.k8s.io", ex.getMessage());
+					+ "leases in coordination.k8s.io", Printable.clause(ex.getMessage()));
 		}
 	}
 

@@ -93,8 +93,8 @@ final class DeadlineWaker extends Poller {
 
 	@Override
 	void onFailure(@Nullable String cause, @Nullable Throwable exception) {
-		String message = Printable
-			.of("Deadlines of " + this.type.name() + " cannot be read: " + cause + ". They may fire late");
+		String message = Printable.of("Deadlines of " + this.type.name() + " cannot be read: " + Printable.clause(cause)
+				+ ". They may fire late");
 		this.notices.log(Level.WARN, "entities.deadlines-unread", this.type.name(),
 				message + ". Correct the EntityDeadlines bean, and give its query an index and a timeout",
 				(this.problem == null) ? exception : null);

@@ -23,6 +23,7 @@ import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.MessageNames;
@@ -325,7 +326,7 @@ final class EntityCaller {
 				catch (RuntimeException ex) {
 					EntityCaller.this.notices
 						.warn("entities.observation-failed",
-								"The observation of a message failed: " + ex
+								"The observation of a message failed: " + Printable.clause(ex)
 										+ ". The message is not affected, but its trace or its metrics may be missing",
 								ex);
 				}

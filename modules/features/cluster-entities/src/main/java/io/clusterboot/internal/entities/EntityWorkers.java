@@ -17,6 +17,7 @@ import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.feature.Alarm;
 import io.clusterboot.internal.feature.Timer;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.messaging.AfterFrame;
 import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.messaging.Detour;
@@ -176,7 +177,8 @@ final class EntityWorkers {
 	}
 
 	void onInternalFailure(Throwable failure) {
-		this.runner.notices.log(Level.ERROR, "entities.task-failed", "", "A task of the entities failed: " + failure
+		this.runner.notices.log(Level.ERROR, "entities.task-failed", "", "A task of the entities failed: "
+				+ Printable.clause(failure)
 				+ ". Restart the application if this repeats, and report a bug unless the cause is an OutOfMemoryError",
 				failure);
 	}
@@ -198,7 +200,7 @@ final class EntityWorkers {
 	}
 
 	static String describeNoThread(Throwable failure) {
-		return "No thread is available for entities: " + failure
+		return "No thread is available for entities: " + Printable.clause(failure)
 				+ ". Calls wait, and can time out. Raise the limit of threads or memory of this process, "
 				+ "or lower clusterboot.entities.concurrency";
 	}

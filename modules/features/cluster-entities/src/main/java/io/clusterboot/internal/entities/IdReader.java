@@ -56,7 +56,7 @@ final class IdReader extends Poller {
 					valid.add(new EntityKey(this.type, Objects.requireNonNullElse(id, "")).id());
 				}
 				catch (IllegalArgumentException ex) {
-					fault = ex.getMessage() + ". The other ids are on";
+					fault = Printable.clause(ex.getMessage()) + ". The other ids are on";
 				}
 			}
 			try {

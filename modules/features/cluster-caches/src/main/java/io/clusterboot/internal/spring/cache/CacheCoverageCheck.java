@@ -48,7 +48,7 @@ record CacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCaches c
 			Loggers.MESSAGING.warn(
 					"Cannot check {} at the start, because a cache manager has thrown {}. Each listed cache "
 							+ "is checked on its first use instead.",
-					ClusterCaches.PROPERTY, Printable.of(ex.toString()));
+					ClusterCaches.PROPERTY, Printable.of(Printable.clause(ex)));
 		}
 		distrustInjectedTargets();
 	}

@@ -432,7 +432,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 			this.lateWrites.ifPresent(LateWrites::report);
 			// The change has happened, so a failure of the call would mislead its caller
 			this.notices.warn("messaging.eviction-unsent",
-					"Eviction does not reach the other members: cache '" + message.cache() + "'. " + ex.getMessage()
+					"Eviction does not reach the other members: cache '" + message.cache() + "'. "
+							+ Printable.clause(ex.getMessage())
 							+ ". This member asks them to clear their caches instead. A member that it cannot reach "
 							+ "may serve the old value until it expires. "
 							+ "Finish work that writes before the member leaves.");

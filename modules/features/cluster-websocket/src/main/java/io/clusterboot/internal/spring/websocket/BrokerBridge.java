@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.UndeliveredException;
@@ -202,7 +203,7 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 			// sender.
 			this.topic.notices()
 				.warn("messaging.websocket-dropped", "Dropped a WebSocket message: " + destination + ". "
-						+ ex.getMessage() + ". No browser receives it");
+						+ Printable.clause(ex.getMessage()) + ". No browser receives it");
 			return false;
 		}
 		return true;

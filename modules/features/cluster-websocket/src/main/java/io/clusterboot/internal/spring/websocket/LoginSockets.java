@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
@@ -107,8 +108,8 @@ public final class LoginSockets {
 		catch (UndeliveredException ex) {
 			this.topic.notices()
 				.log(Level.INFO, "messaging.logout-unsent",
-						"A logout does not reach the other members: " + ex.getMessage() + ". With " + PROPERTY
-								+ "=true, they close its WebSockets at their next check");
+						"A logout does not reach the other members: " + Printable.clause(ex.getMessage()) + ". With "
+								+ PROPERTY + "=true, they close its WebSockets at their next check");
 		}
 	}
 
