@@ -1,6 +1,7 @@
 # Prometheus rules for a scrape interval of up to 30 s.
-# The labels "namespace" and "name" identify a cluster. Add yours if they are not sufficient.
-# A meter without "name" takes it from clusterboot_node. topk leaves one series for each node, as the join requires.
+# The labels "namespace" and "name" identify a cluster. If they do not tell your clusters apart, add your own labels to the rules.
+# A meter that lacks the label "name" gets it through a join with clusterboot_node.
+# topk leaves one series for each member, as that join requires.
 groups:
   - name: clusterboot
     rules:
@@ -20,7 +21,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "Cluster {{ $labels.name }} has no leader, so no singleton runs and no lock is granted"
+          summary: "Cluster {{ $labels.name }} has no leader, so no job runs and no lock is granted"
           runbook: docs/reference/troubleshooting.md#clusterwithoutleader
 
       - alert: ClusterKeysWait
@@ -28,7 +29,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "Jobs and locks wait in {{ $labels.name }}. Start the missing seed nodes or, if they have certainly ended, use take-over"
+          summary: "Jobs and locks wait in {{ $labels.name }}. Start the missing seed nodes. Use take-over only if you know that they are not running"
           runbook: docs/reference/troubleshooting.md#clusterkeyswait
 
       - alert: ClusterSplit
@@ -36,10 +37,10 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "The nodes of {{ $labels.name }} are in {{ $value }} clusters or groups"
+          summary: "The members of {{ $labels.name }} are split into {{ $value }} clusters or groups"
           runbook: docs/reference/troubleshooting.md#clustersplit
 
-      # Slow work can be healthy, so it has an alert of its own.
+      # Slow work can be healthy, so it raises ClusterWorkSlow instead of this critical alert.
       - alert: ClusterNodeDegraded
         expr: >
           (clusterboot_problems{type!="slow-work"} > 0)
@@ -55,7 +56,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "A run, a hold or an entity call on {{ $labels.instance }} of {{ $labels.name }} takes unusually long"
+          summary: "A job, a lock holder, an entity call or a listener on {{ $labels.instance }} of {{ $labels.name }} takes unusually long"
           runbook: docs/reference/troubleshooting.md#clusterworkslow
 
       - alert: ClusterNodeOutside
@@ -63,7 +64,7 @@ groups:
         for: 3m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} runs, but is not a member of {{ $labels.name }}"
+          summary: "{{ $labels.instance }} is running, but is not a member of {{ $labels.name }}"
           runbook: docs/reference/troubleshooting.md#clusternodeoutside
 
       - alert: ClusterMembersUnreachable
@@ -81,7 +82,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} cannot connect to reachable members of {{ $labels.name }}, so its messages to them fail"
+          summary: "{{ $labels.instance }} cannot connect to some running members of {{ $labels.name }}, so its messages to them fail"
           runbook: docs/reference/troubleshooting.md#clustermembersuncallable
 
       - alert: ClusterJoinsRejected
@@ -91,7 +92,7 @@ groups:
         for: 3m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.name }} keeps rejecting a node, with the reason {{ $labels.reason }}"
+          summary: "{{ $labels.name }} keeps rejecting a node that asks to join, with the reason {{ $labels.reason }}"
           runbook: docs/reference/troubleshooting.md#clusterjoinsrejected
 
       - alert: ClusterNodeStalls
@@ -110,7 +111,7 @@ groups:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           runbook: docs/reference/troubleshooting.md#clustercertificateexpires
 
-      # Outside the primary group a node is always behind, and other alerts report that.
+      # A member outside the primary group is always behind. Other alerts report such a member, so this rule ignores it.
       - alert: ClusterTopicBehind
         expr: >
           (clusterboot_topic_behind_seconds > 30 and on (namespace, instance) clusterboot_primary == 1)
@@ -118,10 +119,11 @@ groups:
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} of {{ $labels.name }} is {{ $value | humanizeDuration }} behind on the topic {{ $labels.topic }}"
+          summary: "The listeners on {{ $labels.instance }} of {{ $labels.name }} are {{ $value | humanizeDuration }} behind on the topic {{ $labels.topic }}"
           runbook: docs/reference/troubleshooting.md#clustertopicbehind
 
-      # "for" is more than twice the range, so two bursts, as after a crash and a restart, cause no alert.
+      # "for" is more than twice the range of increase(), so two bursts of rejections,
+      # as after a crash and the following restart, cause no alert.
       - alert: ClusterEntityCallsRejected
         expr: >
           sum by (namespace, job, name, type) (increase(clusterboot_entity_rejections_total[2m])
@@ -132,7 +134,8 @@ groups:
           summary: "{{ $labels.name }} keeps rejecting calls to entities of the type {{ $labels.type }}"
           runbook: docs/reference/troubleshooting.md#clusterentitycallsrejected
 
-      # An id that moves counts again after its second failure, so the range bridges a move.
+      # An entity that moves counts as failing again only after its second failure on the new member.
+      # max_over_time bridges that gap.
       - alert: ClusterEntityFailing
         expr: >
           sum by (namespace, job, name, type) (max_over_time(clusterboot_entity_failing[1m])
@@ -143,8 +146,8 @@ groups:
           summary: "Entities of the type {{ $labels.type }} in {{ $labels.name }} keep failing. clusterctl entities names them"
           runbook: docs/reference/troubleshooting.md#clusterentityfailing
 
-  # Each member reports each job, so "max" makes one alert of them, which outlasts the owner.
-  # A node that has been outside the primary group for a minute does not count, because its view is outdated.
+  # Each member reports every job. "max" combines these reports into one alert, which survives a crash of the job's owner.
+  # A member that has been outside the primary group for a minute is ignored, because its view of the jobs is outdated.
   - name: clusterboot-jobs
     rules:
       - alert: ClusterJobFailed
@@ -154,7 +157,7 @@ groups:
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "The last run of {{ $labels.job_name }} in {{ $labels.name }} has failed or was interrupted"
+          summary: "The last run of the job {{ $labels.job_name }} in {{ $labels.name }} has failed or was interrupted"
           runbook: docs/reference/troubleshooting.md#clusterjobfailed
 
       - alert: ClusterJobOverdue
@@ -164,7 +167,7 @@ groups:
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "A run of {{ $labels.job_name }} in {{ $labels.name }} is due, but has not started"
+          summary: "A run of the job {{ $labels.job_name }} in {{ $labels.name }} is due, but has not started"
           runbook: docs/reference/troubleshooting.md#clusterjoboverdue
 
       - alert: ClusterJobWithoutMember
@@ -174,5 +177,5 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "No member of {{ $labels.name }} can run {{ $labels.job_name }}"
+          summary: "No member of {{ $labels.name }} can run the job {{ $labels.job_name }}"
           runbook: docs/reference/troubleshooting.md#clusterjobwithoutmember
