@@ -99,7 +99,7 @@ spec:
     spec:
       serviceAccountName: shop
       automountServiceAccountToken: true
-      # Kubernetes would set SERVER_PORT for a service named "server".
+      # Kubernetes would set SERVER_PORT for a Service named "server".
       enableServiceLinks: false
       terminationGracePeriodSeconds: 90
       securityContext: { runAsNonRoot: true, runAsUser: 10001, seccompProfile: { type: RuntimeDefault } }
@@ -188,7 +188,7 @@ spec:
   commonName: shop-authority
   secretName: shop-authority
   duration: 87600h
-  # With a new key, nodes would not trust each other until all have the new authority.
+  # With a new private key, the members would not trust each other until all of them have the new authority.
   privateKey: { algorithm: ECDSA, rotationPolicy: Never }
   issuerRef: { name: shop-self-signed }
 ---

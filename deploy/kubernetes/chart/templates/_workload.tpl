@@ -39,7 +39,7 @@ spec:
     spec:
       serviceAccountName: {{ $cluster }}
       automountServiceAccountToken: {{ $lease }}
-      # Kubernetes would set SERVER_PORT for a service named "server".
+      # Kubernetes would set SERVER_PORT for a Service named "server".
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
       securityContext: { runAsNonRoot: true, runAsUser: 10001, seccompProfile: { type: RuntimeDefault } }

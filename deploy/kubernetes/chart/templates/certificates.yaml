@@ -15,7 +15,7 @@ spec:
   commonName: {{ .Release.Name }}-authority
   secretName: {{ .Release.Name }}-authority
   duration: 87600h
-  # With a new key, nodes would not trust each other until all have the new authority.
+  # With a new private key, the members would not trust each other until all of them have the new authority.
   privateKey: { algorithm: ECDSA, rotationPolicy: Never }
   issuerRef: { name: {{ .Release.Name }}-self-signed }
 ---

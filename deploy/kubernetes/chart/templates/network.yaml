@@ -24,7 +24,7 @@ spec:
   ports:
     - { name: cluster, port: 7946, appProtocol: tcp }
     {{- with .Values.grpcPort }}
-    # Members call the addresses of pods, which a sidecar routes only for the ports of a headless service.
+    # Members call the addresses of pods, which a sidecar routes only for the ports of a headless Service.
     - { name: grpc, port: {{ . }}, appProtocol: tcp }
     {{- end }}
 {{- if $policy.enabled }}
