@@ -23,6 +23,7 @@ import io.clusterboot.internal.joining.SignsOfLife;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.splits.Outsider.Origin;
 import io.clusterboot.internal.splits.Outsider.Verdict;
+import io.clusterboot.internal.splits.Reply.Answer;
 import io.clusterboot.internal.splits.Viewpoint.Position;
 import io.clusterboot.internal.time.OutsiderTimes;
 import org.jspecify.annotations.Nullable;
