@@ -11,7 +11,7 @@ import org.springframework.cache.annotation.Cacheable;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
-/** The job, the lock and the cache of the README. */
+/** The job, the lock and the cache of the page "Is it for me?". */
 @Service
 public class Orders {
 
@@ -25,7 +25,7 @@ public class Orders {
 	}
 
 	@Scheduled(cron = "*/5 * * * * *")
-	@OnOneMember("reminders") // a job: one replica runs it, and another takes over
+	@OnOneMember("reminders") // a job: one member runs it, and another takes over
 	public void sendReminders() {
 		this.store.sendReminders();
 	}
@@ -37,17 +37,17 @@ public class Orders {
 		}
 	}
 
-	@Cacheable("prices") // a cache: each replica has its own
+	@Cacheable("prices") // a cache: each member has its own
 	public int price(String item) {
 		return this.store.price(item);
 	}
 
-	@CacheEvict(cacheNames = "prices", key = "#item") // all replicas evict the item
+	@CacheEvict(cacheNames = "prices", key = "#item") // all members evict the item
 	public void setPrice(String item, int price) {
 		this.store.setPrice(item, price);
 	}
 
-	/** The data that all replicas share. */
+	/** The data that all members share. */
 	public interface Store {
 
 		void sendReminders();

@@ -1,15 +1,13 @@
 package io.clusterboot.manual;
 
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.clusterboot.testsupport.Project;
@@ -18,106 +16,88 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares each figure of the README with its table. A figure is the text of a link to
- * the section that has the table. A comment before it, or in the first cell of its row,
- * names the cell.
+ * Compares each figure of the README with the table that it comes from.
  */
 class ReadmeFiguresTests {
 
-	private static final Path ROOT = Project.ROOT;
+	private static final Pattern NUMBER = Pattern.compile("\\d+(?:[,.]\\d+)*");
 
-	/** The figure, its page and its section. */
-	private static final Pattern FIGURE = Pattern.compile("\\[(\\d[^]]*)]\\(([^)#]*)#?([^)]*)\\)");
-
-	/** The start of the row there, and of the column unless the README has the same. */
-	private static final Pattern SOURCE = Pattern.compile("<!-- row: (.+?)(?:; column: (.+?))? -->");
-
-	/** The first number of a cell, or the median of "minimum - median - maximum". */
-	private static final Pattern VALUE = Pattern.compile("^(?:[\\d,.]+ - )?(\\d+(?:[,.]\\d+)*)");
-
-	/** A unit after a number or a name, as in "8 s" and "join, s". */
-	private static final Pattern UNIT = Pattern.compile("(?<=[\\d,]) (%|([µnm]?s|min|[KMG]i?B)\\b)");
-
-	/** Blocks of code, code within a line, and the destinations of links. */
-	private static final Pattern NOT_PROSE = Pattern.compile("(?s)```.*?```|`[^`\\n]*`|]\\([^)\\s]*\\)");
+	/** Blocks of code, code within a line, and the definitions of links. */
+	private static final Pattern NOT_PROSE = Pattern.compile("(?s)```.*?```|`[^`\\n]*`|]: \\S*");
 
 	/** A number with a unit, or one that is too large for a version or a port. */
 	private static final Pattern QUANTITY = Pattern
-		.compile("\\d ?(%|([µunm]?s|min|[KMG]i?B|(second|minute|time)s?|thousand|million|(\\w+ )?per)\\b)|\\d,\\d{3}");
+		.compile("\\d+ ?(%|([µunm]?s|min|[KMG]i?B|(second|minute|time)s?|thousand|million|(\\w+ )?per)\\b)|\\d,\\d{3}");
 
 	@Test
-	void eachFigureIsThatOfItsTable() throws IOException {
-		List<Cell> cells = cells(readme().lines().toList());
-		assertThat(cells).filteredOn((cell) -> FIGURE.matcher(cell.text()).find()).isNotEmpty().allSatisfy((cell) -> {
-			for (MatchResult figure : FIGURE.matcher(cell.text()).results().toList()) {
-				MatchResult source = SOURCE.matcher(cell.row() + cell.text().substring(0, figure.start()))
-					.results()
-					.reduce((earlier, later) -> later)
-					.orElseThrow(() -> new AssertionError(figure.group() + " follows no <!-- row: ... -->"));
-				String column = Objects.requireNonNullElse(source.group(2), cell.column());
-				assertThat(figure(figure.group(2), figure.group(3), source.group(1), column))
-					.as("%s%s", source.group(), figure.group())
-					.hasValue(figure.group(1));
-			}
-		});
+	void eachRatioIsThatOfItsTable() throws IOException {
+		Table membership = Table.read("docs/measurements/membership.md", "5 members");
+		Table forming = Table.read("docs/measurements/membership.md", "On other machines");
+		Table discovery = Table.read("docs/measurements/discovery.md", "Results");
+		Table redis = Table.read("docs/measurements/benchmarks.md", "Against Redis");
+		Table start = Table.read("docs/measurements/start-up.md", "Results");
+		assertThat(Table.read("README.md", "Figures").rows().stream().skip(2))
+			.map((row) -> List.of(row.get(0), row.get(2), row.get(3)))
+			.containsExactly(row("time to remove a killed member", membership.number("crash: removed", "ratio")),
+					row("time to form a cluster of five", forming.number("form", "lowest"),
+							forming.number("form", "highest")),
+					row("processor time of an idle member", membership.number("idle: processor time", "ratio")),
+					row("failed requests after a kill",
+							discovery.number("kill", "Cluster Boot") / discovery.number("kill", "Eureka, shortest")),
+					row("time to take and release a lock", redis.number("free lock", "ratio")),
+					row("time to call another member", redis.number("exchange call, µs", "ratio")),
+					row("start time of a web application",
+							1 + start.number("time", "added") / start.number("time", "`plain`")));
 	}
 
 	@Test
-	void noFigureLacksASource() throws IOException {
-		String rest = NOT_PROSE.matcher(FIGURE.matcher(readme()).replaceAll("")).replaceAll("");
-		assertThat(rest.lines().filter(QUANTITY.asPredicate())).as("lines with a figure that links to no table")
-			.isEmpty();
+	void theOnlyOtherFiguresAreTheGuaranteedWaits() throws IOException {
+		Table waits = Table.read("docs/concepts/guarantees.md", "By topology");
+		String prose = NOT_PROSE.matcher(Files.readString(Project.ROOT.resolve("README.md"))).replaceAll("");
+		assertThat(QUANTITY.matcher(prose).results().map(MatchResult::group)).containsExactly(
+				rounded(waits.number("the leader fails", "two seed nodes")) + " s",
+				rounded(waits.number("all members start after a crash", "a witness")) + " s");
 	}
 
-	private static String readme() throws IOException {
-		return Files.readString(ROOT.resolve("README.md"));
+	private static List<String> row(String measure, double ratio) {
+		return List.of(measure, rounded(ratio), (ratio < 1) ? "win" : "loss");
 	}
 
-	private static List<String> section(String page, String anchor) {
-		return page.lines()
-			.dropWhile((line) -> !line.toLowerCase(Locale.ROOT).replace(' ', '-').matches("#+-" + anchor))
-			.skip(1)
-			.takeWhile((line) -> !line.startsWith("#"))
-			.toList();
+	private static List<String> row(String measure, double lowest, double highest) {
+		assertThat(1.0).as("the range of '%s'", measure).isBetween(lowest, highest);
+		return List.of(measure, rounded(lowest) + " to " + rounded(highest), "either");
 	}
 
-	private static Optional<String> figure(String page, String anchor, String row, String column) throws IOException {
-		return cells(section(Files.readString(ROOT.resolve(page)), anchor)).stream()
-			.filter((cell) -> cell.row().startsWith(row) && cell.column().startsWith(column))
-			.flatMap(Cell::figure)
-			.findFirst();
+	private static String rounded(double value) {
+		return BigDecimal.valueOf(value).round(new MathContext(2)).stripTrailingZeros().toPlainString();
 	}
 
-	/** A line outside a table is one cell without a row and a column. */
-	private static List<Cell> cells(List<String> lines) {
-		List<Cell> cells = new ArrayList<>();
-		List<String> header = List.of();
-		for (String line : lines) {
-			if (line.startsWith("|")) {
-				List<String> row = Stream.of(line.split("(?<!\\\\)\\|", -1)).skip(1).map(String::strip).toList();
-				header = header.isEmpty() ? row : header;
-				for (int i = 0; i < row.size(); i++) {
-					cells.add(new Cell(row.get(0), header.get(i), row.get(i)));
-				}
-			}
-			else {
-				header = List.of();
-				cells.add(new Cell("", "", line));
-			}
+	/** The first table below a heading, with its header and the rule below that. */
+	private record Table(List<List<String>> rows) {
+
+		static Table read(String page, String heading) throws IOException {
+			return new Table(Files.readAllLines(Project.ROOT.resolve(page))
+				.stream()
+				.dropWhile((line) -> !line.matches("#+ " + heading))
+				.dropWhile((line) -> !line.startsWith("|"))
+				.takeWhile((line) -> line.startsWith("|"))
+				.map((line) -> Stream.of(line.split("\\|", -1)).skip(1).map(String::strip).toList())
+				.toList());
 		}
-		return cells;
-	}
 
-	private record Cell(String row, String column, String text) {
-
-		/** Returns its number, if any, with the unit of the cell, row or column. */
-		Stream<String> figure() {
-			String unit = Stream.of(this.text, this.row, this.column)
-				.flatMap((place) -> UNIT.matcher(place).results())
-				.map(MatchResult::group)
+		/** Returns the first number of the cell whose row and column start so. */
+		double number(String row, String column) {
+			List<String> header = this.rows.get(0);
+			int index = IntStream.range(0, header.size())
+				.filter((i) -> i > 0 && header.get(i).startsWith(column))
 				.findFirst()
-				.orElse("");
-			return VALUE.matcher(this.text).results().map((value) -> value.group(1) + unit);
+				.orElseThrow(() -> new AssertionError("No column '" + column + "' in " + header));
+			return this.rows.stream()
+				.filter((cells) -> cells.get(0).startsWith(row))
+				.flatMap((cells) -> NUMBER.matcher(cells.get(index)).results())
+				.map((number) -> Double.parseDouble(number.group().replace(",", "")))
+				.findFirst()
+				.orElseThrow(() -> new AssertionError("No number in the row '" + row + "' below " + header));
 		}
 
 	}

@@ -3,6 +3,7 @@ package io.clusterboot.manual;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,7 +25,17 @@ class ReadmeTests {
 	private static final Pattern SNIPPET = Pattern.compile("<!-- tested: (\\S+) -->\n```\\w+\n(.*?)```",
 			Pattern.DOTALL);
 
-	private static final Pattern CODE = Pattern.compile("```(java|xml|yaml)\n");
+	private static final Pattern CODE = Pattern.compile("(?s)```(?:java|xml|yaml)\n(.*?)```");
+
+	/** In the order of its examples. Comments would clutter the README as plain text. */
+	private static final List<String> SOURCES_OF_THE_README = List.of("docs/getting-started.md",
+			"testing/cluster-system-tests/src/test/resources/com/example/demo/application.yml",
+			"testing/cluster-system-tests/src/test/java/com/example/demo/MemberLogger.java",
+			"testing/cluster-application-tests/src/test/resources/com/example/shop/application.yml");
+
+	private static final Pattern REFERENCE = Pattern.compile("\\[([^]]+)](?![(\\[])");
+
+	private static final Pattern DEFINITION = Pattern.compile("(?m)^\\[(.+)]: .*");
 
 	private static final Pattern UNTESTED_JAVA = Pattern.compile("(?<!-->\n)```java\n.*");
 
@@ -38,8 +49,18 @@ class ReadmeTests {
 
 	@Test
 	void examplesOfTheReadmeAreInTheSources() {
-		assertThat(SNIPPET.matcher(this.readme).results()).hasSameSizeAs(CODE.matcher(this.readme).results().toList())
-			.allSatisfy(ReadmeTests::assertIsInItsSource);
+		List<String> examples = CODE.matcher(this.readme).results().map((code) -> code.group(1)).toList();
+		assertThat(examples).hasSameSizeAs(SOURCES_OF_THE_README);
+		for (int i = 0; i < examples.size(); i++) {
+			assertIsIn(SOURCES_OF_THE_README.get(i), examples.get(i));
+		}
+	}
+
+	@Test
+	void eachLinkOfTheReadmeIsDefinedAndEachDefinitionIsUsed() {
+		String prose = DEFINITION.matcher(this.readme.replaceAll("(?s)```.*?```", "")).replaceAll("");
+		assertThat(REFERENCE.matcher(prose).results().map((link) -> link.group(1).replaceAll("\\s+", " ")))
+			.hasSameElementsAs(DEFINITION.matcher(this.readme).results().map((link) -> link.group(1)).toList());
 	}
 
 	@Test
@@ -47,7 +68,7 @@ class ReadmeTests {
 		try (Stream<Path> pages = Project.pages().stream()) {
 			pages.filter((page) -> page.toString().endsWith(".md"))
 				.flatMap((page) -> SNIPPET.matcher(read(page)).results())
-				.forEach(ReadmeTests::assertIsInItsSource);
+				.forEach((snippet) -> assertIsIn(snippet.group(1), snippet.group(2)));
 		}
 	}
 
@@ -68,13 +89,12 @@ class ReadmeTests {
 			.contains("<artifactId>cluster-parent</artifactId>\n\t<version>%s</version>".formatted(matcher.group(1)));
 	}
 
-	private static void assertIsInItsSource(MatchResult snippet) {
-		String source = read(ROOT.resolve(snippet.group(1)));
-		String example = snippet.group(2);
+	private static void assertIsIn(String file, String example) {
+		String source = read(ROOT.resolve(file));
 		String body = HEADER.matcher(example).replaceFirst("");
-		assertThat(normalized(source)).as(snippet.group(1)).contains(normalized(body));
+		assertThat(normalized(source)).as(file).contains(normalized(body));
 		String code = NOT_CODE.matcher(body).replaceAll("");
-		assertThat(IMPORT.matcher(example).results().map(MatchResult::group)).as("imports from %s", snippet.group(1))
+		assertThat(IMPORT.matcher(example).results().map(MatchResult::group)).as("imports from %s", file)
 			.containsExactlyElementsOf(IMPORT.matcher(source)
 				.results()
 				.filter((line) -> Pattern.compile("(?<![\\w.])" + line.group(1) + "\\b").matcher(code).find())
