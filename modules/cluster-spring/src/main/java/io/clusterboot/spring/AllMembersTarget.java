@@ -12,16 +12,18 @@ import io.clusterboot.routing.Router;
 import org.springframework.core.ParameterizedTypeReference;
 
 /**
- * Sends messages to all members, or to all members with a role. Obtain it from
- * {@link ClusterTemplate#allMembers(String)}. Immutable and safe for use by many threads:
- * each option returns a new target.
+ * Sends messages to all members, or to all members with a role. Obtain a target from
+ * {@link ClusterTemplate#allMembers(String)}. A target is immutable and safe for use by
+ * many threads: each option returns a new target.
  * <p>
- * The usual way to reach all members is a {@link ClusterWide @ClusterWide} event, so use
- * this class if you need their answers, or only one role.
+ * The usual way to reach all members is a {@link ClusterWide @ClusterWide} event. Use
+ * this class if you need the members' answers, or want to reach only the members with one
+ * role.
  * <p>
  * If no member with the role has the handler, all members with the role get the message.
- * Each logs the loss, or appears in {@link GatheredAnswers#failures()}. The same holds
- * for a router with the strategy {@code broadcast}.
+ * Each of them then logs that the message was lost or, for {@code gather}, appears in
+ * {@link GatheredAnswers#failures()}. The same holds for a router with the strategy
+ * {@code broadcast}.
  */
 public final class AllMembersTarget {
 
@@ -37,7 +39,7 @@ public final class AllMembersTarget {
 	/**
 	 * Set how long to wait for answers, in place of
 	 * {@code clusterboot.messaging.ask-timeout}.
-	 * @param timeout the time for each member
+	 * @param timeout how long to wait for each member's answer
 	 * @return the target with this timeout
 	 */
 	public AllMembersTarget withTimeout(Duration timeout) {
@@ -47,7 +49,7 @@ public final class AllMembersTarget {
 	/**
 	 * Add a header to each message.
 	 * @param name the name of the header
-	 * @param value its value
+	 * @param value the value of the header
 	 * @return the target with this header
 	 */
 	public AllMembersTarget withHeader(String name, String value) {
@@ -56,7 +58,7 @@ public final class AllMembersTarget {
 
 	/**
 	 * Send a message to each of the members.
-	 * @param handler the name of the handler at the members
+	 * @param handler the name of the handler on the members
 	 * @param payload the payload
 	 * @return a future that completes when the messages are on their way, or fails with
 	 * {@link UndeliveredException}
@@ -67,12 +69,12 @@ public final class AllMembersTarget {
 
 	/**
 	 * Send a message to each of the members and collect the answers.
-	 * @param handler the name of the handler at the members
+	 * @param handler the name of the handler on the members
 	 * @param payload the payload
 	 * @param answer the type of an answer
 	 * @param <T> the type of an answer
-	 * @return a future of the answers and failures of all members. It fails with
-	 * {@link UndeliveredException} if there is no member
+	 * @return a future of the answers and failures of all members. The future fails with
+	 * {@link UndeliveredException} if there is no member to ask
 	 */
 	public <T> CompletableFuture<GatheredAnswers<T>> gather(String handler, Object payload, Class<T> answer) {
 		return gather(handler, payload, (Type) answer);
@@ -80,12 +82,12 @@ public final class AllMembersTarget {
 
 	/**
 	 * Send a message to each of the members and collect the answers of a generic type.
-	 * @param handler the name of the handler at the members
+	 * @param handler the name of the handler on the members
 	 * @param payload the payload
 	 * @param answer the type of an answer
 	 * @param <T> the type of an answer
-	 * @return a future of the answers and failures of all members. It fails with
-	 * {@link UndeliveredException} if there is no member
+	 * @return a future of the answers and failures of all members. The future fails with
+	 * {@link UndeliveredException} if there is no member to ask
 	 */
 	public <T> CompletableFuture<GatheredAnswers<T>> gather(String handler, Object payload,
 			ParameterizedTypeReference<T> answer) {

@@ -11,15 +11,20 @@ import io.clusterboot.routing.RouterSettings;
 import org.springframework.beans.factory.DisposableBean;
 
 /**
- * Sends messages to a handler on the members that its strategy chooses. Set options
- * first, then send:
+ * Sends messages to a handler on the members that the router's strategy chooses. Set
+ * options first, then send:
  *
  * <pre class="code">
  * quotes.withKey(symbol).ask(request, Quote.class);
  * </pre>
  *
  * There is a bean for each router in {@code clusterboot.routers}.
- * {@link ClusterRouterFactory} creates further ones. Safe for use by many threads.
+ * {@link ClusterRouterFactory} creates further routers. A router is safe for use by many
+ * threads.
+ * <p>
+ * Messages that one thread sends through a router to the same member arrive in order. If
+ * the router has to redirect messages to another member, as after a crash, their order
+ * can change.
  * <p>
  * The usual way to call another member is an interface with
  * {@link ClusterExchange @ClusterExchange}, which can name a strategy or a router too.

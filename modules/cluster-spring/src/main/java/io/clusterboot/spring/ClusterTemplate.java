@@ -37,15 +37,18 @@ import org.springframework.beans.factory.DisposableBean;
  * send a message without an answer, or to collect the answers of all members.
  * <p>
  * A message is handled at most once, unless it is an
- * {@linkplain MemberTarget#idempotent() idempotent} ask. Messages from one member to one
- * handler arrive in order. Safe for use by many threads. It keeps a router for each role
- * and handler that is used, so their names should be from a fixed set.
+ * {@linkplain MemberTarget#idempotent() idempotent} ask. Messages from one member to a
+ * handler on another member arrive in order. If messages to {@link #anyMember()} have to
+ * be redirected, as after a crash of the chosen member, their order can change. A
+ * template is safe for use by many threads. The template keeps a router for each
+ * combination of role and handler that you use, so take these names from a fixed set.
  * <p>
- * Spring's ahead-of-time processing registers the types that your listeners and services
- * declare, so those need no reflection hints in a native image. Add
- * {@code @RegisterReflectionForBinding} for the types that it cannot see: a type that the
- * application only passes to this class or to a router, a subclass that only
- * {@code @JsonSubTypes} names, and the class of an element in a {@code List<Object>}.
+ * Spring's ahead-of-time processing registers the types that your listeners and exchange
+ * interfaces declare, so those types need no reflection hints in a native image. Add
+ * {@code @RegisterReflectionForBinding} for the types that this processing cannot see: a
+ * type that the application only passes to this class or to a router, a subclass that
+ * only {@code @JsonSubTypes} names, and the class of an element in a
+ * {@code List<Object>}.
  */
 public class ClusterTemplate implements DisposableBean {
 
@@ -85,7 +88,8 @@ public class ClusterTemplate implements DisposableBean {
 	}
 
 	/**
-	 * Select any member. Each message goes to the next one that has its handler.
+	 * Select any member. Each message goes to the next member in turn that has the
+	 * message's handler.
 	 * @return the target
 	 */
 	public MemberTarget anyMember() {
@@ -93,8 +97,8 @@ public class ClusterTemplate implements DisposableBean {
 	}
 
 	/**
-	 * Select any member with a role. Each message goes to the next one that has its
-	 * handler.
+	 * Select any member with a role. Each message goes to the next member in turn that
+	 * has the message's handler.
 	 * @param role the role
 	 * @return the target
 	 */
@@ -103,11 +107,11 @@ public class ClusterTemplate implements DisposableBean {
 	}
 
 	/**
-	 * Select a specific member. A message cannot go to another one, so it waits up to
-	 * {@code clusterboot.messaging.connect-timeout} for a connection, and is then given
-	 * up. An ask then fails with {@link Reason#NOT_CONNECTED}, or with
-	 * {@link Reason#TIMEOUT} if its own timeout ends first, as it usually does with the
-	 * defaults.
+	 * Select a specific member. A message cannot go to any other member, so it waits up
+	 * to {@code clusterboot.messaging.connect-timeout} for a connection, and is then
+	 * dropped. An ask then fails with {@link Reason#NOT_CONNECTED}. If the ask times out
+	 * first, as it usually does with the default timeouts, it fails with
+	 * {@link Reason#TIMEOUT}.
 	 * @param address the address of the member
 	 * @return the target
 	 */
@@ -116,7 +120,7 @@ public class ClusterTemplate implements DisposableBean {
 	}
 
 	/**
-	 * Select all members. A message goes to those that have its handler.
+	 * Select all members. A message goes to the members that have its handler.
 	 * @return the target
 	 */
 	public AllMembersTarget allMembers() {
@@ -124,7 +128,8 @@ public class ClusterTemplate implements DisposableBean {
 	}
 
 	/**
-	 * Select all members with a role. A message goes to those that have its handler.
+	 * Select all members with a role. A message goes to the members that have its
+	 * handler.
 	 * @param role the role
 	 * @return the target
 	 */

@@ -8,11 +8,12 @@ import java.lang.annotation.Target;
 
 /**
  * Adds a client bean for each of the given {@link ClusterExchange @ClusterExchange}
- * interfaces. Use it on a configuration class. Without attributes, it searches the
- * package of that class and all packages below it.
+ * interfaces. Use this annotation on a configuration class. Without attributes, Cluster
+ * Boot searches the package of that class and its subpackages.
  * <p>
- * On a member that serves the interface itself, the client is the primary bean, so its
- * calls go to any member as well. If messaging is disabled, no clients are created.
+ * On a member that also has an implementation of the interface, the client is the primary
+ * bean. Code that injects the interface therefore gets the client, whose calls can go to
+ * any member. If messaging is disabled, no clients are created.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -6,26 +6,26 @@ import java.util.Optional;
 import io.clusterboot.internal.jobs.CurrentRun;
 
 /**
- * The present run of a scheduled method with {@link OnOneMember @OnOneMember}, or of a
+ * The current run of a scheduled method with {@link OnOneMember @OnOneMember}, or of a
  * task of {@link ClusterTasks}.
  * <p>
- * The method gets it from {@link #current()}. A reactive or suspending method also finds
- * it in its Reactor context, with {@code JobRun.class} as the key.
+ * The method gets its run from {@link #current()}. A reactive or suspending method also
+ * finds the run in its Reactor context, under the context key {@code JobRun.class}.
  */
 public interface JobRun {
 
 	/**
 	 * Returns the run of this thread. If {@code clusterboot.enabled} is {@code false}, a
-	 * method that is neither reactive nor suspending has a local run, which always is the
-	 * owner.
+	 * method that is neither reactive nor suspending has a local run, whose
+	 * {@link #isOwner()} always returns {@code true}.
 	 * <p>
 	 * The token of a local run rises with each start of the process. With a fixed rate or
-	 * delay, its due time is its start.
+	 * delay, the due time of a local run is the time at which the run started.
 	 * <p>
 	 * If your code or a test calls the method of a job directly, there is no run. Use
-	 * {@link #find()} in a method that must work then too.
+	 * {@link #find()} in a method that must also work in a direct call.
 	 * @return the run
-	 * @throws IllegalStateException if there is none; see {@link #find()}
+	 * @throws IllegalStateException if this thread has no run; see {@link #find()}
 	 */
 	static JobRun current() {
 		return find().or(() -> CurrentRun.find(CurrentRun.Local.class).map((local) -> (JobRun) local.run()))
@@ -35,8 +35,8 @@ public interface JobRun {
 	}
 
 	/**
-	 * Returns the run of this thread, if a cluster has started it.
-	 * @return empty in a direct call of the method, and without a cluster
+	 * Returns the run of this thread, if a member of a cluster has started the run.
+	 * @return the run; empty in a direct call of the method, and without a cluster
 	 */
 	static Optional<JobRun> find() {
 		return CurrentRun.find(JobRun.class);
@@ -50,21 +50,22 @@ public interface JobRun {
 
 	/**
 	 * Returns the fencing token, which is higher for each new owner. All runs of one
-	 * owner have the same token. Store it with your data before you read that data, and
-	 * reject each write with a lower token.
+	 * owner have the same token. Store the token with your data before you read that
+	 * data, and reject each write with a lower token.
 	 * @return the token
 	 */
 	long token();
 
 	/**
-	 * Returns when the run was due. A run that is made up for or repeated has its
-	 * original time, and one that an operator has started has the time of the command.
+	 * Returns when the run was due. A run that makes up for a missed run, or repeats an
+	 * interrupted one, has the original due time. A run that an operator has started has
+	 * the time of the command.
 	 * @return the time
 	 */
 	Instant dueTime();
 
 	/**
-	 * Returns whether this member certainly is the owner at this moment.
+	 * Returns whether this member is certainly the job's owner at this moment.
 	 * @return false while the leader does not answer, and after the lease has ended
 	 */
 	boolean isOwner();

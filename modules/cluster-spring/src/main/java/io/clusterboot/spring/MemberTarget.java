@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ParameterizedTypeReference;
 
 /**
- * Sends messages to one member. Obtain it from {@link ClusterTemplate#anyMember(String)}
- * or {@link ClusterTemplate#member}. Immutable and safe for use by many threads: each
- * option returns a new target.
+ * Sends messages to one member. Obtain a target from
+ * {@link ClusterTemplate#anyMember(String)} or {@link ClusterTemplate#member}. A target
+ * is immutable and safe for use by many threads: each option returns a new target.
  */
 public final class MemberTarget {
 
@@ -43,7 +43,7 @@ public final class MemberTarget {
 	/**
 	 * Add a header to each message.
 	 * @param name the name of the header
-	 * @param value its value
+	 * @param value the value of the header
 	 * @return the target with this header
 	 */
 	public MemberTarget withHeader(String name, String value) {
@@ -52,8 +52,8 @@ public final class MemberTarget {
 
 	/**
 	 * Declare that an ask may safely be handled twice. If the member is lost before it
-	 * answers, the ask is sent to up to two others. This has no effect on a target that
-	 * is a specific member.
+	 * answers, the ask is sent to up to two other members. This option has no effect on a
+	 * target that is a specific member.
 	 * @return the target with idempotent asks
 	 */
 	public MemberTarget idempotent() {
@@ -62,7 +62,7 @@ public final class MemberTarget {
 
 	/**
 	 * Send a message.
-	 * @param handler the name of the handler at the member
+	 * @param handler the name of the handler on the member
 	 * @param payload the payload
 	 * @return a future that completes when the message is on its way, or fails with
 	 * {@link UndeliveredException}
@@ -73,12 +73,12 @@ public final class MemberTarget {
 
 	/**
 	 * Send a message and receive the answer.
-	 * @param handler the name of the handler at the member
+	 * @param handler the name of the handler on the member
 	 * @param payload the payload
 	 * @param answer the type of the answer
 	 * @param <T> the type of the answer
-	 * @return a future of the answer, which is null if the handler returned nothing. It
-	 * fails with {@link UndeliveredException} or {@link HandlerFailedException}
+	 * @return a future of the answer, which is null if the handler returned nothing. The
+	 * future fails with {@link UndeliveredException} or {@link HandlerFailedException}
 	 */
 	public <T> CompletableFuture<@Nullable T> ask(String handler, Object payload, Class<T> answer) {
 		return ask(handler, payload, (Type) answer);
@@ -86,12 +86,12 @@ public final class MemberTarget {
 
 	/**
 	 * Send a message and receive an answer of a generic type.
-	 * @param handler the name of the handler at the member
+	 * @param handler the name of the handler on the member
 	 * @param payload the payload
 	 * @param answer the type of the answer
 	 * @param <T> the type of the answer
-	 * @return a future of the answer, which is null if the handler returned nothing. It
-	 * fails with {@link UndeliveredException} or {@link HandlerFailedException}
+	 * @return a future of the answer, which is null if the handler returned nothing. The
+	 * future fails with {@link UndeliveredException} or {@link HandlerFailedException}
 	 */
 	public <T> CompletableFuture<@Nullable T> ask(String handler, Object payload,
 			ParameterizedTypeReference<T> answer) {
@@ -103,8 +103,9 @@ public final class MemberTarget {
 	}
 
 	/**
-	 * Send a message and block until the answer arrives. Use it on virtual threads.
-	 * @param handler the name of the handler at the member
+	 * Send a message and block until the answer arrives. Blocking is cheap on a virtual
+	 * thread.
+	 * @param handler the name of the handler on the member
 	 * @param payload the payload
 	 * @param answer the type of the answer
 	 * @param <T> the type of the answer
@@ -117,9 +118,9 @@ public final class MemberTarget {
 	}
 
 	/**
-	 * Send a message and block until an answer of a generic type arrives. Use it on
-	 * virtual threads.
-	 * @param handler the name of the handler at the member
+	 * Send a message and block until an answer of a generic type arrives. Blocking is
+	 * cheap on a virtual thread.
+	 * @param handler the name of the handler on the member
 	 * @param payload the payload
 	 * @param answer the type of the answer
 	 * @param <T> the type of the answer

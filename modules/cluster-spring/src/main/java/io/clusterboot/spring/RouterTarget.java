@@ -15,13 +15,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ParameterizedTypeReference;
 
 /**
- * Sends messages to the members that a {@link ClusterRouter} chooses. Immutable and safe
- * for use by many threads: each option returns a new target.
+ * Sends messages to the members that a {@link ClusterRouter} chooses. A target is
+ * immutable and safe for use by many threads: each option returns a new target.
  * <p>
  * While a router has no member to send to, it holds up to 10,000 messages or 8 MiB.
- * Further messages fail with {@code QUEUE_FULL}. They were not handled, so you can send
- * them again later. While a message waits for a member, one that you send in another way
- * can overtake it, unless you await its future.
+ * Further messages fail with {@code QUEUE_FULL}. Those messages were not handled, so you
+ * can send them again later. While a message waits for a member, a later message that
+ * does not go through this router can overtake it. To prevent that, wait for the first
+ * message's future.
  */
 public class RouterTarget {
 
@@ -38,11 +39,11 @@ public class RouterTarget {
 	}
 
 	/**
-	 * Set the routing key. {@link RoutingStrategy#CONSISTENT_HASH} requires it, and sends
-	 * all messages with the same key to the same member.
-	 * @param key text, a number, a UUID, an enum, bytes, or an object whose
+	 * Set the routing key. {@link RoutingStrategy#CONSISTENT_HASH} requires a routing
+	 * key, and sends all messages with the same routing key to the same member.
+	 * @param key a string, a number, a UUID, an enum, bytes, or an object whose
 	 * {@code toString()} is the same on all members
-	 * @return the target with this key
+	 * @return the target with this routing key
 	 */
 	public RouterTarget withKey(Object key) {
 		return new RouterTarget(this.router, this.options, key);
@@ -61,7 +62,7 @@ public class RouterTarget {
 	/**
 	 * Add a header to each message.
 	 * @param name the name of the header
-	 * @param value its value
+	 * @param value the value of the header
 	 * @return the target with this header
 	 */
 	public RouterTarget withHeader(String name, String value) {
@@ -73,7 +74,8 @@ public class RouterTarget {
 	 * @param payload the payload
 	 * @return a future that completes when the message is on its way, or fails with
 	 * {@link UndeliveredException}
-	 * @throws IllegalArgumentException if the strategy requires a key and none is set
+	 * @throws IllegalArgumentException if the strategy requires a routing key and none is
+	 * set
 	 */
 	public CompletableFuture<Void> send(Object payload) {
 		return this.router.tell(payload, this.options.headers(), this.key);
@@ -84,9 +86,10 @@ public class RouterTarget {
 	 * @param payload the payload
 	 * @param answer the type of the answer
 	 * @param <T> the type of the answer
-	 * @return a future of the answer, which is null if the handler returned nothing. It
-	 * fails with {@link UndeliveredException} or {@link HandlerFailedException}
-	 * @throws IllegalArgumentException if the strategy requires a key and none is set
+	 * @return a future of the answer, which is null if the handler returned nothing. The
+	 * future fails with {@link UndeliveredException} or {@link HandlerFailedException}
+	 * @throws IllegalArgumentException if the strategy requires a routing key and none is
+	 * set
 	 */
 	public <T> CompletableFuture<@Nullable T> ask(Object payload, Class<T> answer) {
 		return ask(payload, (Type) answer);
@@ -97,9 +100,10 @@ public class RouterTarget {
 	 * @param payload the payload
 	 * @param answer the type of the answer
 	 * @param <T> the type of the answer
-	 * @return a future of the answer, which is null if the handler returned nothing. It
-	 * fails with {@link UndeliveredException} or {@link HandlerFailedException}
-	 * @throws IllegalArgumentException if the strategy requires a key and none is set
+	 * @return a future of the answer, which is null if the handler returned nothing. The
+	 * future fails with {@link UndeliveredException} or {@link HandlerFailedException}
+	 * @throws IllegalArgumentException if the strategy requires a routing key and none is
+	 * set
 	 */
 	public <T> CompletableFuture<@Nullable T> ask(Object payload, ParameterizedTypeReference<T> answer) {
 		return ask(payload, answer.getType());
@@ -110,29 +114,32 @@ public class RouterTarget {
 	}
 
 	/**
-	 * Send a message and block until the answer arrives. Use it on virtual threads.
+	 * Send a message and block until the answer arrives. Blocking is cheap on a virtual
+	 * thread.
 	 * @param payload the payload
 	 * @param answer the type of the answer
 	 * @param <T> the type of the answer
 	 * @return the answer; null if the handler returned nothing
 	 * @throws UndeliveredException if there is no answer
 	 * @throws HandlerFailedException if the handler failed
-	 * @throws IllegalArgumentException if the strategy requires a key and none is set
+	 * @throws IllegalArgumentException if the strategy requires a routing key and none is
+	 * set
 	 */
 	public <T> @Nullable T askAndWait(Object payload, Class<T> answer) {
 		return Answers.await(BlockedCaller.ask(() -> ask(payload, answer)));
 	}
 
 	/**
-	 * Send a message and block until an answer of a generic type arrives. Use it on
-	 * virtual threads.
+	 * Send a message and block until an answer of a generic type arrives. Blocking is
+	 * cheap on a virtual thread.
 	 * @param payload the payload
 	 * @param answer the type of the answer
 	 * @param <T> the type of the answer
 	 * @return the answer; null if the handler returned nothing
 	 * @throws UndeliveredException if there is no answer
 	 * @throws HandlerFailedException if the handler failed
-	 * @throws IllegalArgumentException if the strategy requires a key and none is set
+	 * @throws IllegalArgumentException if the strategy requires a routing key and none is
+	 * set
 	 */
 	public <T> @Nullable T askAndWait(Object payload, ParameterizedTypeReference<T> answer) {
 		return Answers.await(BlockedCaller.ask(() -> ask(payload, answer)));

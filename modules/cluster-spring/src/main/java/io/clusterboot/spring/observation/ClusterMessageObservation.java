@@ -11,7 +11,8 @@ import io.micrometer.observation.docs.ObservationDocumentation;
 public enum ClusterMessageObservation implements ObservationDocumentation {
 
 	/**
-	 * Observation of a message without an answer. It ends when the message is on its way.
+	 * Observation of a message without an answer. The observation ends when the message
+	 * is on its way.
 	 */
 	SEND {
 
@@ -22,7 +23,10 @@ public enum ClusterMessageObservation implements ObservationDocumentation {
 
 	},
 
-	/** Observation of an ask. It ends when the answer arrives or the ask fails. */
+	/**
+	 * Observation of an ask. The observation ends when the answer arrives or the ask
+	 * fails.
+	 */
 	ASK {
 
 		@Override
@@ -33,8 +37,8 @@ public enum ClusterMessageObservation implements ObservationDocumentation {
 	},
 
 	/**
-	 * Observation of a handler. It ends when the handler returns, or when the future that
-	 * it returned completes.
+	 * Observation of a handler. The observation ends when the handler returns, or when
+	 * the handler's future completes.
 	 */
 	HANDLE {
 
@@ -60,7 +64,10 @@ public enum ClusterMessageObservation implements ObservationDocumentation {
 		return "clusterboot.message";
 	}
 
-	/** Keys with few different values, which are also tags of meters. */
+	/**
+	 * Names of the tags that have few different values, and appear on both meters and
+	 * traces.
+	 */
 	public enum LowCardinalityKeyNames implements KeyName {
 
 		/** The name of the handler. */
@@ -73,7 +80,7 @@ public enum ClusterMessageObservation implements ObservationDocumentation {
 
 		},
 
-		/** The name of the type of the payload on the wire. */
+		/** The name under which the payload's type is sent. */
 		TYPE {
 
 			@Override
@@ -95,7 +102,7 @@ public enum ClusterMessageObservation implements ObservationDocumentation {
 
 	}
 
-	/** Keys with many different values, which are on traces only. */
+	/** Names of the tags that have many different values, and appear only on traces. */
 	public enum HighCardinalityKeyNames implements KeyName {
 
 		/** The address of the other member. */

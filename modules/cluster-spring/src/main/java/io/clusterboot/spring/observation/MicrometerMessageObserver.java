@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@link MessageObserver} that creates an {@link Observation} for each message and
- * propagates the trace in its headers. A stream counts as one message, and as a second
- * one if it fails.
+ * propagates the trace in the message's headers. A stream gets one observation for the
+ * call that opens it, and a second observation if the stream fails.
  */
 public class MicrometerMessageObserver implements MessageObserver {
 

@@ -20,7 +20,7 @@ public class TopicPublishContext extends SenderContext<Map<String, String>> {
 	/**
 	 * Create a context.
 	 * @param topic the name of the topic
-	 * @param type the name of the type of the message on the wire
+	 * @param type the name under which the message's type is sent
 	 */
 	public TopicPublishContext(String topic, String type) {
 		super(TopicPublishContext::put, Kind.PRODUCER);
@@ -44,7 +44,7 @@ public class TopicPublishContext extends SenderContext<Map<String, String>> {
 	}
 
 	/**
-	 * Return the name of the type of the message on the wire.
+	 * Return the name under which the message's type is sent.
 	 * @return the name
 	 */
 	public String getType() {

@@ -21,7 +21,7 @@ public class TopicReceiveContext extends ReceiverContext<Map<String, String>> {
 	/**
 	 * Create a context.
 	 * @param topic the name of the topic
-	 * @param type the name of the type of the message on the wire
+	 * @param type the name under which the message's type is sent
 	 * @param publisher the member that published the message
 	 * @param headers the headers of the message
 	 */
@@ -42,7 +42,7 @@ public class TopicReceiveContext extends ReceiverContext<Map<String, String>> {
 	}
 
 	/**
-	 * Return the name of the type of the message on the wire.
+	 * Return the name under which the message's type is sent.
 	 * @return the name
 	 */
 	public String getType() {
