@@ -72,12 +72,14 @@ import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that makes the application a member
- * of a cluster. The node starts to listen before the web server starts, and joins when
- * the web server accepts requests. At shutdown, it leaves when the web server and the
- * executors have stopped, and then closes.
+ * of a cluster. The node opens the cluster port before the web server starts, and joins
+ * the cluster when the web server accepts requests. At a shutdown, the member leaves the
+ * cluster after the web server and the executors have stopped, and then closes the
+ * cluster port.
  * <p>
- * A {@link Cluster} bean of the application must start to listen and join on its own. It
- * leaves in the same way.
+ * If your application declares its own {@link Cluster} bean, that bean must open the
+ * cluster port and join the cluster itself. At a shutdown, the bean leaves the cluster in
+ * the same way as the auto-configured one.
  */
 @AutoConfiguration(after = SslAutoConfiguration.class, before = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnClass(ClusterRuntime.class)

@@ -6,11 +6,11 @@ import io.grpc.netty.NettyChannelBuilder;
  * Callback interface that can be implemented by beans wishing to customize the gRPC
  * channels to other members of the cluster.
  * <p>
- * A bean of this type makes calls and locks slower. All messages then pass through gRPC,
- * so that your interceptors see them. Otherwise a node writes small ones directly to the
- * socket.
+ * A bean of this type makes calls and locks slower, because all messages then pass
+ * through gRPC, so that your interceptors see them. Without such a bean, a member writes
+ * small messages directly to the socket.
  * <p>
- * Do not turn on compression, because the nodes accept no compressed messages.
+ * Do not turn on compression, because members accept no compressed messages.
  */
 @FunctionalInterface
 public interface ClusterChannelCustomizer {

@@ -22,37 +22,39 @@ import org.springframework.util.StringUtils;
 /**
  * {@link ConfigurationProperties Properties} for membership in a cluster.
  * <p>
- * A parameter whose name is a prefix of another one must come first, because the
- * configuration processor searches the descriptions by prefix.
+ * If one parameter's name is a prefix of another's, the parameter with the shorter name
+ * must come first, because the configuration processor searches the descriptions by
+ * prefix.
  *
- * @param enabled Whether the application becomes a member of a cluster. With 'false', it
- * opens no cluster port and runs on its own.
- * @param name Name of the cluster, which must be the same on all nodes. A node with
- * another name is rejected. Defaults to the value of 'spring.application.name', or to
- * 'cluster'.
- * @param host Host name or IP address at which other members reach this node. Set it if
- * they cannot reach the default, as behind address translation. The default is the entry
- * of 'clusterboot.seed-nodes' that leads to this machine and has the port of this node.
- * Without such an entry, it is '127.0.0.1', or the first private address of the machine
- * if 'clusterboot.security.secret', an SSL bundle or 'clusterboot.security.insecure' is
- * configured.
- * @param port Port at which other members reach this node. Open it between all nodes, in
- * both directions. Use '0' to pick a free port.
+ * @param enabled Whether the application becomes a member of a cluster. With 'false', the
+ * application opens no cluster port and runs on its own.
+ * @param name Name of the cluster, which must be the same on all members. A node that
+ * tries to join with another name is rejected. Defaults to the value of
+ * 'spring.application.name', or to 'cluster'.
+ * @param host Host name or IP address at which the other members reach this member. Set
+ * it if they cannot reach the default host, as behind address translation. The default is
+ * the entry of 'clusterboot.seed-nodes' that resolves to this machine and has this
+ * member's port. Without such an entry, the default is an IP address of the machine,
+ * preferably a private one, or one in 'clusterboot.preferred-networks' if that is set.
+ * Unless 'clusterboot.security.secret', an SSL bundle or 'clusterboot.security.insecure'
+ * is configured, '127.0.0.1' is used in place of the machine's address.
+ * @param port Port at which the other members reach this member (the cluster port). Open
+ * it between all members, in both directions. Use '0' to pick a free port.
  * @param bindHost Host name or IP address to listen on. Set it to '0.0.0.0' if
  * 'clusterboot.host' is not an address of this machine, as in a container with a
  * published port. Defaults to the value of 'clusterboot.host'.
  * @param bindPort Port to listen on. Set it if a container or a firewall maps
  * 'clusterboot.port' to another port. Defaults to the value of 'clusterboot.port'.
- * @param seedNodes Fixed addresses (host:port) of the nodes that this node contacts to
- * join the cluster. An entry without a port has the value of 'clusterboot.port'. Seed
- * nodes also vote on which members may have a leader, so the list must be the same on all
- * nodes. Without seed nodes and without 'clusterboot.contact-points', the node forms a
- * cluster of its own.
- * @param roles Labels of this node, such as 'worker'. A job, an entity type or a message
- * that names a role goes only to members with that role.
+ * @param seedNodes Fixed addresses (host:port) of the seed nodes, which a starting node
+ * contacts to join the cluster. An entry without a port uses the value of
+ * 'clusterboot.port'. Seed nodes also vote for the leader, so the list must be the same
+ * on all members. Without seed nodes and without 'clusterboot.contact-points', a starting
+ * node forms a cluster of its own.
+ * @param roles Labels of this member, such as 'worker'. A job, an entity type or a
+ * message that names a role goes only to members with that role.
  * @param appVersion Version of the application, which /actuator/cluster shows for this
- * node. Give each release its own, so that cache evictions stay reliable if its cache
- * keys change. Defaults to the value of 'spring.application.version'.
+ * member. Give each release its own version, so that cache evictions stay reliable if a
+ * release changes its cache keys. Defaults to the value of 'spring.application.version'.
  * @param minMembers Number of members that must have joined before any of them becomes
  * UP, which means that it can take work. Raise it if a new cluster must not start its
  * work with fewer members.
@@ -60,7 +62,7 @@ import org.springframework.util.StringUtils;
  * member becomes UP and can take work. For example,
  * 'clusterboot.min-members-by-role.worker=2' waits for two members with the role
  * 'worker'.
- * @param metadata Named values that describe this node, such as
+ * @param metadata Named values that describe this member, such as
  * 'clusterboot.metadata.zone=eu-1'. All members can read them with Member.metadata().
  * @param ssl SSL properties.
  * @param security Security properties.
@@ -68,32 +70,33 @@ import org.springframework.util.StringUtils;
  * @param downing Properties for the removal of unreachable members.
  * @param failureDetector Failure detector properties.
  * @param weaklyUpAfter Time after which a joining member is admitted although not all
- * members have confirmed it, for example because one is unreachable. It then has the
- * status WEAKLY_UP, and takes no jobs or entities until it is UP.
- * @param formationTimeout Time for which a starting node that is listed in
- * 'clusterboot.seed-nodes' looks for the other listed nodes before it may form a cluster
- * without them. If the nodes find each other only through a database, DNS or Kubernetes,
- * the node with the lowest address forms the cluster after this time. A node waits longer
- * for nodes that accept connections but have not answered yet, so a slow start needs no
- * higher value.
- * @param joinTimeout Maximum time to find a cluster. After this time, the application is
- * closed with exit code 1. By default, the node tries indefinitely.
+ * members have confirmed the join, for example because one of them is unreachable. The
+ * joining member then has the status WEAKLY_UP, and takes no jobs or entities until it is
+ * UP.
+ * @param formationTimeout Time for which a starting seed node looks for the other seed
+ * nodes before it may form a cluster without them. If starting nodes find each other only
+ * through a database, DNS or Kubernetes, the node with the lowest address forms the
+ * cluster after this time. A starting node waits longer for nodes that accept connections
+ * but have not answered yet, so a slow start needs no higher value.
+ * @param joinTimeout Maximum time for which a starting node tries to join a cluster.
+ * After this time, the application is closed with exit code 1. By default, the node tries
+ * indefinitely.
  * @param shutdownDelay Time for which a stopping application keeps serving requests, so
- * that load balancers and other members can switch to other nodes. Make it longer than
- * your load balancer needs to notice that a replica is not ready. Applies only if the
- * application has a web or gRPC server and the cluster has other members.
- * @param onRemoved What this node does when the other members have removed it, as after a
- * long pause: join again, close the application, or keep the application running without
- * a cluster.
- * @param onForeignCluster What this node does when it finds a second cluster with the
- * same name: let the members of one cluster join the other, or only report it, in which
- * case both clusters keep running all jobs.
- * @param timeoutFactor Factor from 1 to 10 for the times after which a silent member is
- * considered failed and loses its work. Raise it on all nodes if your processes pause for
- * more than a few seconds, as in garbage collections or under a low CPU limit. After a
- * real failure, another member then takes over a job, a lock or an entity that many times
- * later. Jobs, locks and entities tolerate the longer pauses only once all members have
- * the higher value.
+ * that load balancers and other members can switch to the remaining members. Make it
+ * longer than your load balancer needs to notice that a member is not ready. Applies only
+ * if the application has a web or gRPC server and the cluster has other members.
+ * @param onRemoved What this node does when the other members have removed it from the
+ * cluster, as after a long pause: join again, close the application, or keep the
+ * application running without a cluster.
+ * @param onForeignCluster What this member does when it finds a second cluster with the
+ * same name: let the members of one cluster join the other cluster, or only report the
+ * second cluster, in which case both clusters keep running all jobs.
+ * @param timeoutFactor Factor from 1 to 10 that multiplies the timeouts after which a
+ * silent member is considered failed and loses its work. Raise it on all members if your
+ * processes pause for more than a few seconds, as in garbage collections or under a low
+ * CPU limit. After a real failure, the time until another member takes over a job, a lock
+ * or an entity grows by the same factor. Jobs, locks and entities tolerate the longer
+ * pauses only once all members have the higher value.
  */
 @ConfigurationProperties("clusterboot")
 public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable String name, @Nullable String host,
@@ -121,11 +124,11 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	 * @param enabled Whether the members use mutual TLS with certificates. Enabled
 	 * automatically if 'clusterboot.ssl.bundle' is set.
 	 * @param bundle Name of the SSL bundle, from 'spring.ssl.bundle', with the
-	 * certificate of this node and the certificate authorities that it trusts. Setting it
-	 * turns on mutual TLS between the nodes.
-	 * @param peerName DNS name that the certificates of all nodes contain. Set it if the
-	 * addresses of the nodes change, as those of pods do. By default, the certificate of
-	 * each node must contain the host name or IP address of that node.
+	 * certificate of this member and the certificate authorities that this member trusts.
+	 * Setting a bundle turns on mutual TLS between the members.
+	 * @param peerName DNS name that the certificates of all members contain. Set it if
+	 * the members' addresses change, as those of pods do. By default, each member's
+	 * certificate must contain the host name or IP address of that member.
 	 */
 	public record Ssl(@Nullable Boolean enabled, @Nullable String bundle, @Nullable String peerName) {
 
@@ -139,16 +142,16 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	 * Security properties.
 	 *
 	 * @param insecure Whether to allow addresses other than loopback without TLS. Any
-	 * process that can reach the port can then join the cluster and remove members, so
-	 * use it only in a network that you trust.
+	 * process that can reach the cluster port can then join the cluster and remove
+	 * members, so use it only in a network that you trust.
 	 * @param allowCommands Whether clusterctl may send commands, such as 'drain', to the
 	 * cluster port, where Spring Security does not apply. Commands also need
 	 * 'management.endpoint.cluster.access=unrestricted'.
-	 * @param secret Secret of at least 32 characters that all nodes share, for mutual TLS
-	 * without certificates. Create one with 'openssl rand -hex 32'.
-	 * @param acceptedSecrets Further secrets that this node accepts from other nodes. Use
-	 * it to change 'clusterboot.security.secret' in rolling updates, during which the
-	 * nodes have different secrets.
+	 * @param secret Secret of at least 32 characters that all members share, for mutual
+	 * TLS without certificates. Create one with 'openssl rand -hex 32'.
+	 * @param acceptedSecrets Further secrets that this member accepts from other members
+	 * and from joining nodes. Use this list to change 'clusterboot.security.secret' in
+	 * rolling updates, during which the members have different secrets.
 	 */
 	public record Security(@DefaultValue("false") boolean insecure, @DefaultValue("false") boolean allowCommands,
 			@Nullable String secret, @DefaultValue List<String> acceptedSecrets) {
@@ -184,28 +187,30 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	 * @param mode Voters that decide which group of members has the leader, and so runs
 	 * the jobs, when the network is split: the seed nodes, the seed nodes and a witness
 	 * (a row in your database or a Kubernetes Lease), or none. With 'none', each side of
-	 * a split runs the jobs. A change takes effect once all nodes have the same value.
+	 * a split runs the jobs. A change takes effect once all members have the same value.
 	 * With 'clusterboot.contact-points.jdbc' and no seed nodes, the default is 'witness'.
-	 * @param expireAfter Time after which members that lack a majority of the nodes in
-	 * 'clusterboot.seed-nodes' stop counting one that does not respond, and elect a
-	 * leader that admits and removes members again. Both sides of a split may then have a
-	 * leader, so jobs and locks still wait for the missing seed nodes. With 'never',
-	 * these members have no leader until the seed nodes return.
-	 * @param crashExpireAfter Time after which members that lack a majority of the nodes
-	 * in 'clusterboot.seed-nodes' stop counting one whose port refuses connections, as
-	 * after a crash, and elect a leader without it. Raise it if a firewall may refuse
-	 * connections to running nodes. With 'clusterboot.quorum.expire-after=never', they
-	 * keep waiting for that node unless you set this time explicitly.
-	 * @param keysAfterExpiry Whether jobs, locks and entities continue when most nodes in
-	 * 'clusterboot.seed-nodes' have been silent for 'clusterboot.quorum.expire-after'
-	 * (10m), or have refused connections for 'clusterboot.quorum.crash-expire-after'
-	 * (30s). By default, they wait for those seed nodes. With 'true', a long split lets a
-	 * job run, or a lock be held, on both sides.
+	 * @param expireAfter Time after which the vote of a seed node that does not respond
+	 * expires. Members that lack a majority of the seed nodes then elect a leader without
+	 * that seed node, so that members are admitted and removed again. Both sides of a
+	 * split may then have a leader, so jobs and locks still wait for the missing seed
+	 * nodes. With 'never', members without a majority have no leader until the seed nodes
+	 * return.
+	 * @param crashExpireAfter Time after which the vote of a seed node expires if its
+	 * port refuses connections, as after a crash. Members that lack a majority of the
+	 * seed nodes then elect a leader without that seed node. Raise this time if a
+	 * firewall may refuse connections to running seed nodes. With
+	 * 'clusterboot.quorum.expire-after=never', such a vote expires only if you set this
+	 * property explicitly.
+	 * @param keysAfterExpiry Whether jobs, locks and entities continue when most seed
+	 * nodes have been silent for 'clusterboot.quorum.expire-after' (10m), or have refused
+	 * connections for 'clusterboot.quorum.crash-expire-after' (30s). By default, jobs,
+	 * locks and entities wait for those seed nodes. With 'true', a long split lets a job
+	 * run, or a lock be held, on both sides.
 	 * @param longLease Time for which a cluster of several members without
 	 * 'clusterboot.seed-nodes' keeps its leader while its witness (the database or the
-	 * Kubernetes API) does not answer. A higher value bridges longer outages. Its price
-	 * is that after a crash of the leader and of the up to five members that stand ready
-	 * to replace it, jobs and locks wait for this time.
+	 * Kubernetes API) does not answer. A higher value bridges longer outages. In return,
+	 * jobs and locks wait for this whole time if the leader crashes together with all its
+	 * deputies (the up to five members that stand ready to replace it).
 	 */
 	public record Quorum(@DefaultValue("seeds") QuorumMode mode, @DefaultValue("10m") VoteExpiry expireAfter,
 			@DefaultValue("30s") Duration crashExpireAfter, @DefaultValue("false") boolean keysAfterExpiry,
@@ -219,10 +224,11 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 		}
 
 		/**
-		 * Creates the properties with the default values of the other ones.
+		 * Creates the properties with default values for the remaining components.
 		 * @param mode the voters
 		 * @param expireAfter the time after which the vote of a silent seed node expires
-		 * @param crashExpireAfter the same for a seed node that refuses connections
+		 * @param crashExpireAfter the time after which the vote of a seed node that
+		 * refuses connections expires
 		 */
 		public Quorum(QuorumMode mode, VoteExpiry expireAfter, Duration crashExpireAfter) {
 			this(mode, expireAfter, crashExpireAfter, QuorumSettings.DEFAULT.keysAfterExpiry(),
@@ -235,15 +241,16 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	 * Properties for the removal of unreachable members.
 	 *
 	 * @param stableAfter Time for which a member must be unreachable before the leader
-	 * removes it. Raise it if members should outlast longer network outages. By default,
-	 * it depends on the size of the cluster: 7s with 5 members, and 30s with 1000.
+	 * removes it. Raise it if members should stay in the cluster during longer network
+	 * outages. By default, the time depends on the size of the cluster: 7s with 5
+	 * members, and 30s with 1000.
 	 * @param crashStableAfter Time after which the leader removes unreachable members if
-	 * all of them refuse connections, as after a crash. It replaces the longer
+	 * all of them refuse connections, as after a crash. This time replaces the longer
 	 * 'clusterboot.downing.stable-after' in that case.
 	 * @param downIndirectlyConnected Whether the leader also removes members that reach
-	 * only some of the others, as behind a faulty firewall rule. It removes as few as
-	 * necessary so that all remaining members reach each other. By default, such members
-	 * stay.
+	 * only some of the other members, as behind a faulty firewall rule. The leader
+	 * removes as few members as necessary so that all remaining members reach each other.
+	 * By default, such members stay.
 	 */
 	public record Downing(@Nullable Duration stableAfter, @DefaultValue("2s") Duration crashStableAfter,
 			@DefaultValue("false") boolean downIndirectlyConnected) {
@@ -254,8 +261,8 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	 * Failure detector properties.
 	 *
 	 * @param heartbeatInterval Time between two heartbeats, with which a member checks
-	 * that another one is alive. A shorter time detects failures sooner, and causes more
-	 * traffic.
+	 * that another member is alive. A shorter time detects failures sooner, and causes
+	 * more traffic.
 	 * @param threshold How unusual the delay of a heartbeat must be before a member is
 	 * suspected of having failed, from 1 to 16 (the value of phi in an accrual failure
 	 * detector). Higher values cause fewer false suspicions but delay detection.
@@ -263,18 +270,18 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	 * suspected of having failed. Raise it if long garbage collections or a slow network
 	 * make healthy members unreachable.
 	 * @param minDeviation Smallest standard deviation that the failure detector assumes
-	 * for the intervals between heartbeats. It keeps a slight delay from causing a
-	 * suspicion on a very steady network. A higher value delays detection.
+	 * for the intervals between heartbeats. This minimum keeps a slight delay from
+	 * causing a suspicion on a very steady network. A higher value delays detection.
 	 * @param observers Number of members that watch each member with heartbeats, from 4
-	 * to 50. Use the same value on all nodes: a new one takes effect once all members
+	 * to 50. Use the same value on all members. A new value takes effect once all members
 	 * have it.
-	 * @param reachability Whether a member is unreachable only when several of the
-	 * members that watch it report it ('verdict'), or as soon as one does
-	 * ('any-observer', as in Akka). With the default, one bad connection does not make a
-	 * member unreachable.
+	 * @param reachability Whether a member counts as unreachable only when several of its
+	 * observers (the members that watch it) cannot reach it ('verdict'), or as soon as
+	 * one observer cannot reach it ('any-observer', as in Akka). With the default, one
+	 * bad connection does not make a member unreachable.
 	 * @param localHealth Whether a member that is itself slow or was paused waits longer
 	 * before it reports other members as unreachable. This keeps an overloaded member
-	 * from accusing healthy ones.
+	 * from reporting healthy members.
 	 */
 	public record FailureDetector(@DefaultValue("1s") Duration heartbeatInterval, @DefaultValue("8") double threshold,
 			@DefaultValue("3s") Duration acceptablePause, @DefaultValue("100ms") Duration minDeviation,

@@ -13,8 +13,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Configuration for long work and liveness. Entities need it without a cluster, and a
- * member configures the watchdog of its node.
+ * Configuration for the watchdog, which reports slow work and fails the liveness probe
+ * for stuck work. Entities use this configuration even without a cluster. In a cluster,
+ * it configures the member's watchdog.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ClusterWatchdogProperties.class)

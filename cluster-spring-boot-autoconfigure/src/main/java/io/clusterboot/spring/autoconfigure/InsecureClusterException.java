@@ -3,8 +3,8 @@ package io.clusterboot.spring.autoconfigure;
 import io.clusterboot.ClusterException;
 
 /**
- * Thrown if other machines could reach a node without TLS, and
- * {@code clusterboot.security.insecure} does not allow it.
+ * Thrown if other machines could reach the cluster port without TLS, and
+ * {@code clusterboot.security.insecure} does not allow that.
  */
 public final class InsecureClusterException extends ClusterException {
 

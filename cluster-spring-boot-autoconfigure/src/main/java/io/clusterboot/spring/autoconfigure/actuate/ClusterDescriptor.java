@@ -33,45 +33,48 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * A description of the cluster as seen by one node, primarily intended for serialization
- * to JSON. Tools rely on the names, so they must not change.
+ * A description of the cluster as seen by one member, primarily intended for
+ * serialization to JSON. Tools rely on the field names, so they must not change.
  *
  * @param name the name of the cluster
  * @param clusterId the id of the cluster; null if this node has not joined
- * @param view the version of the state, which increases with each change at this node
+ * @param view the version of the state, which increases with each change on this member
  * @param agreed whether all reachable members have seen this state
  * @param blockedBy the reasons why there is no agreement, or why this node has not joined
- * @param self this node
+ * @param self the member that answers, or the node if it is not a member
  * @param leader the address of the leader; null if there is none
  * @param oldest the address of the oldest member; null if there is none
  * @param roleLeaders the address of the leader of each role
  * @param members all members
  * @param unreachable the members that are unreachable
- * @param suspected the members that too few observers report to consider them unreachable
- * @param foreignClusters other clusters with the same name that this node has found
+ * @param suspected the members that some observers cannot reach, but too few for these
+ * members to count as unreachable
+ * @param foreignClusters other clusters with the same name that this member has found
  * recently
- * @param primary whether this node belongs to the primary group
- * @param voters the seed nodes, and whether their votes count for the group of this node
+ * @param primary whether this member belongs to the primary group
+ * @param voters the seed nodes, and whether their votes count for this member's group
  * @param witness {@code votes-here}, {@code votes-elsewhere} or {@code silent}; null if
- * the witness is not needed, or if another node is the leader of this group
- * @param settings the settings that must be the same on all nodes
+ * the witness is not needed, or if another member is the leader of this group
+ * @param settings the settings that must be the same on all members
  * @param singletons the singletons and the members that run them, sorted by name; null if
  * there is no leader that knows them
- * @param locks the locks that are held, up to 100, those that are held longest first;
+ * @param locks up to 100 held locks, starting with the one that has been held longest;
  * null if there is no leader that knows them
- * @param lastDecision the last removal of members by this node as the leader; null if
+ * @param lastDecision the last removal of members by this member as the leader; null if
  * there was none
  * @param expiredVoters the seed nodes that are not in this group and whose votes have
  * expired
  * @param keysWait whether jobs, locks and entities wait although there is a leader,
  * because seed nodes are missing that might still be running them
- * @param keysWaitReason the cause of that wait and its remedy; null if they do not wait
- * @param uncallable the reachable members to which this node cannot connect for messages
- * @param problems the problems of this node, and then those of the other members
+ * @param keysWaitReason the cause of that wait and its remedy; null if there is no such
+ * wait
+ * @param uncallable the reachable members to which this member cannot open a connection
+ * for messages
+ * @param problems the problems of this member, followed by those of the other members
  * @param keysDelay why jobs, locks and entities wait until their former owners have
- * certainly stopped, and how long; null if they do not
- * @param nameConflicts describes the names that applications use for different code; null
- * if there are none
+ * certainly stopped, and for how long; null if there is no such wait
+ * @param nameConflicts a description of each name that applications use for different
+ * code; null if there is no conflict
  */
 public record ClusterDescriptor(@Harmless String name, @Harmless @Nullable String clusterId, long view, boolean agreed,
 		List<String> blockedBy, @Harmless SelfDescriptor self, @Harmless @Nullable String leader,
@@ -138,7 +141,8 @@ public record ClusterDescriptor(@Harmless String name, @Harmless @Nullable Strin
 	}
 
 	/**
-	 * A description of the node that returns the response.
+	 * A description of the process that returns the response, which may not be a member
+	 * yet.
 	 *
 	 * @param address its address
 	 * @param incarnation its incarnation, in decimal
@@ -162,7 +166,7 @@ public record ClusterDescriptor(@Harmless String name, @Harmless @Nullable Strin
 	 *
 	 * @param name its name
 	 * @param owner the address of the member that owns it
-	 * @param since since when this member has owned it
+	 * @param since the time at which that member became the owner
 	 * @param token the fencing token
 	 */
 	public record OwnerDescriptor(String name, @Harmless String owner, Instant since, long token) {
@@ -178,11 +182,12 @@ public record ClusterDescriptor(@Harmless String name, @Harmless @Nullable Strin
 	 *
 	 * @param address its address
 	 * @param incarnation its incarnation, as a decimal string, because JavaScript cannot
-	 * represent a number of 64 bits
+	 * represent every 64-bit number
 	 * @param status its status
 	 * @param reachable whether it is reachable
 	 * @param roles its roles
-	 * @param upNumber the position in the order in which members became UP; 0 before that
+	 * @param upNumber its position in the order in which members became UP; 0 until it is
+	 * UP
 	 * @param appVersion the version of its application
 	 * @param metadata its metadata
 	 * @param load its load; null if it does not report one
@@ -222,7 +227,7 @@ public record ClusterDescriptor(@Harmless String name, @Harmless @Nullable Strin
 	 * A description of a member that other members cannot reach.
 	 *
 	 * @param member its address
-	 * @param observedBy the addresses of the observers that report it
+	 * @param observedBy the addresses of the observers that cannot reach the member
 	 * @param evidence the strongest evidence among the reports
 	 */
 	public record UnreachableDescriptor(String member, List<String> observedBy, Evidence evidence) {
@@ -236,7 +241,7 @@ public record ClusterDescriptor(@Harmless String name, @Harmless @Nullable Strin
 	}
 
 	/**
-	 * A description of a reachable member to which this node cannot connect.
+	 * A description of a reachable member to which this member cannot connect.
 	 *
 	 * @param member its address
 	 * @param since the time of the first failure, in ISO 8601
@@ -252,18 +257,18 @@ public record ClusterDescriptor(@Harmless String name, @Harmless @Nullable Strin
 	}
 
 	/**
-	 * A description of something that is wrong at a member.
+	 * A description of something that is wrong on a member.
 	 *
 	 * @param type its kind, such as {@code split}. Later versions may add kinds
 	 * @param member the address of the member that reports it
 	 * @param message what is wrong, and for most types what to do. For {@code slow-work},
-	 * {@code unread-ids} and {@code unread-deadlines}, the log of the member says that
+	 * {@code unread-ids} and {@code unread-deadlines}, the member's log says what to do
 	 */
 	public record ProblemDescriptor(@Harmless String type, @Harmless String member, String message) {
 	}
 
 	/**
-	 * A description of a seed node as a voter on the primary group.
+	 * A description of a seed node and of its vote for the leader.
 	 *
 	 * @param address its address
 	 * @param state {@code votes-here}, {@code votes-elsewhere}, {@code refuses} or
@@ -287,7 +292,7 @@ public record ClusterDescriptor(@Harmless String name, @Harmless @Nullable Strin
 	}
 
 	/**
-	 * A description of the settings that must be the same on all nodes.
+	 * A description of the settings that must be the same on all members.
 	 *
 	 * @param inForce the settings that all members use; null if this node has not joined
 	 * @param wanted the settings of the members whose configuration differs, by address
@@ -306,7 +311,7 @@ public record ClusterDescriptor(@Harmless String name, @Harmless @Nullable Strin
 	}
 
 	/**
-	 * The values of the settings that must be the same on all nodes.
+	 * The values of the settings that must be the same on all members.
 	 *
 	 * @param observers the value of {@code clusterboot.failure-detector.observers}
 	 * @param quorumMode the value of {@code clusterboot.quorum.mode}

@@ -54,51 +54,57 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
 /**
- * {@link Endpoint @Endpoint} to expose the state of the cluster as seen by this node.
- * With {@code management.endpoint.cluster.access=unrestricted}, it also has operations
- * that make a member leave, declare a member DOWN, make the group of this node the
- * primary one, move a singleton, or run, pause and resume a job.
+ * {@link Endpoint @Endpoint} to expose the state of the cluster as seen by this member.
+ * With {@code management.endpoint.cluster.access=unrestricted}, the endpoint also has
+ * operations that drain a member, make it leave, declare it DOWN or change its standby,
+ * make this member's group the primary group, move a singleton, or run, pause and resume
+ * a job.
  * <p>
- * The web, JMX and the cluster port show the values of the application only as
- * {@link ClusterEndpointProperties} allows. To mask metadata or exceptions for authorized
- * readers too, declare a {@link SanitizingFunction} bean. For example,
- * {@code sanitizeValue().ifKeyEquals("clusterboot.job.failure")} hides the exception
- * messages of jobs and entities.
+ * Over HTTP, JMX and the cluster port, the endpoint shows the application's values, such
+ * as exceptions and metadata, only as {@link ClusterEndpointProperties} allows. To mask
+ * metadata or exceptions for authorized readers too, declare a {@link SanitizingFunction}
+ * bean. For example, {@code sanitizeValue().ifKeyEquals("clusterboot.job.failure")} hides
+ * the exception messages of jobs and entities.
  * <p>
  * To find a name that two applications use for different code, members compare the full
- * names of classes and methods, not what these do. So set {@code shared} of
+ * names of classes and methods, not what the code does. So set {@code shared} of
  * {@code @OnOneMember} before you rename or extend a job that two applications share.
  * <ul>
- * <li>For a job or a bean with {@code @OnOneMember}, they compare the scheduled methods,
- * or the class of the bean. To share it, use the same class in both applications, as from
- * a shared jar.</li>
- * <li>For a task of {@code ClusterTasks}, they compare the class of its {@code Runnable},
- * or the class that contains its lambda. If you override {@code toString()}, its first
- * word counts instead. To share it, create the {@code Runnable} in a shared class.</li>
- * <li>For an entity type, they compare the class with {@code @ClusterEntity}. To share
- * it, use the same class, or let only one application have it.</li>
- * <li>For a {@code @ClusterWide} event, they compare its class, unless that has
- * {@code @MessageName}. To share it, use the same class, or put {@code @MessageName} with
- * the present name on each copy.</li>
+ * <li>For a job or a bean with {@code @OnOneMember}, members compare the scheduled
+ * methods, or the bean's class. To share the name, use the same class in both
+ * applications, as from a shared jar.</li>
+ * <li>For a task of {@code ClusterTasks}, members compare the class of the task's
+ * {@code Runnable}, or the class that contains its lambda. If you override
+ * {@code toString()}, members compare the first word of that text instead. To share the
+ * name, create the {@code Runnable} in a shared class.</li>
+ * <li>For an entity type, members compare the class with {@code @ClusterEntity}. To share
+ * the name, use the same class in both applications, or let only one application have the
+ * class.</li>
+ * <li>For a {@code @ClusterWide} event, members compare the event's class, unless that
+ * class has {@code @MessageName}. To share the name, use the same class in both
+ * applications, or put {@code @MessageName} with the current name on each copy of the
+ * class.</li>
  * </ul>
  * <p>
  * The answers have these limits:
  * <ul>
- * <li>The problems of other members are up to 5 s old, or 15 s in a cluster of fifty, and
- * disappear 10 s after the last report of their member. A node lists up to 10 for each
- * other member, cut at 1,000 characters. If many members have a problem of one type, it
- * lists only five of them.</li>
- * <li>Up to 10 conflicts of names are listed, and the log has the others. Members compare
- * only the first 100 tasks that each process schedules.</li>
- * <li>Requests for caches and entities wait up to 2 s for the other members. They can be
- * sent to a member that lacks the cache or the entity type. Of the last exception of a
- * failing entity, the first 200 characters are shown.</li>
- * <li>The services lack the handlers of a member whose list has not arrived yet.</li>
- * <li>The history keeps up to 100 {@code rejected} entries, and records a node that is
- * rejected repeatedly only every 10 min. The meter {@code clusterboot.joins.rejected}
+ * <li>The problems of other members are up to 5 s old, or 15 s in a cluster of fifty
+ * members. A problem disappears 10 s after its member has last reported it. The endpoint
+ * lists up to 10 problems for each other member, and cuts each message at 1,000
+ * characters. If many members have the same type of problem, the endpoint lists that
+ * problem for only five of them.</li>
+ * <li>Up to 10 name conflicts are listed. Further conflicts appear only in the log.
+ * Members compare only the first 100 tasks that each process schedules.</li>
+ * <li>Requests for caches and entities wait up to 2 s for the other members. You can send
+ * such a request to a member that lacks the cache or the entity type. For a failing
+ * entity, the answer shows the first 200 characters of the last exception.</li>
+ * <li>The answer for {@code services} omits a member's handlers until the list of these
+ * handlers has arrived.</li>
+ * <li>The history keeps up to 100 {@code rejected} entries, and records the repeated
+ * rejection of a node only once in 10 min. The meter {@code clusterboot.joins.rejected}
  * counts all attempts.</li>
- * <li>A node with {@code clusterboot.messaging.enabled=false} cannot answer requests for
- * caches, entities or the handlers of other members.</li>
+ * <li>A member with {@code clusterboot.messaging.enabled=false} cannot answer requests
+ * for caches, entities or the handlers of other members.</li>
  * </ul>
  */
 @Endpoint(id = "cluster", defaultAccess = Access.READ_ONLY)
@@ -135,9 +141,9 @@ public class ClusterEndpoint {
 	/**
 	 * Create a new endpoint.
 	 * @param cluster the cluster
-	 * @param ownership the singletons and locks of the cluster; null if this node has
+	 * @param ownership the singletons and locks of the cluster; null if this member has
 	 * none
-	 * @param messenger the messaging of this node; null if it has none
+	 * @param messenger this member's messaging; null if it has none
 	 * @param sanitizingFunctions functions that mask values in the metadata of members,
 	 * and the exceptions of jobs and entities.
 	 */
@@ -174,7 +180,7 @@ public class ClusterEndpoint {
 
 	/**
 	 * Describe the cluster.
-	 * @return the cluster as seen by this node
+	 * @return the cluster as seen by this member
 	 */
 	@ReadOperation
 	public ClusterDescriptor cluster() {
@@ -247,13 +253,13 @@ public class ClusterEndpoint {
 
 	/**
 	 * Drain a member, make it leave, declare it DOWN, or change its standby. Returns when
-	 * this node has accepted the command.
+	 * this member has accepted the command.
 	 * @param address the address of the member, as host:port
 	 * @param operation {@code drain}, {@code leave}, {@code down}, {@code activate} or
 	 * {@code standby}
 	 * @return the member after the command; null if it has already been removed
 	 * @throws NoSuchMemberException if there is no member at the address
-	 * @throws NotPrimaryException if the operation is {@code down} and this node is not
+	 * @throws NotPrimaryException if the operation is {@code down} and this member is not
 	 * in the primary group
 	 */
 	@WriteOperation
@@ -273,17 +279,17 @@ public class ClusterEndpoint {
 	/**
 	 * Change the cluster:
 	 * <ul>
-	 * <li>{@code take-over} lets the group of this node {@linkplain Cluster#takeOver()
-	 * act without the missing nodes}. If these still run, jobs and locks have two
-	 * owners.</li>
+	 * <li>{@code take-over} lets this member's group
+	 * {@linkplain Cluster#takeOver() act without the missing nodes}. If those nodes are
+	 * still running, jobs and locks have two owners.</li>
 	 * <li>{@code move} moves a singleton to another member.</li>
 	 * <li>{@code run} starts a job now, {@code pause} skips its scheduled runs, and
 	 * {@code resume} ends the pause.</li>
 	 * </ul>
 	 * Returns when the command was accepted.
 	 * @param operation the operation
-	 * @param singleton the name of the singleton to move, or that of the job. The name of
-	 * a singleton stands for all its jobs
+	 * @param singleton the name of the singleton to move, or the name of the job. The
+	 * name of a singleton stands for all its jobs
 	 * @param to the address of the member that runs the singleton next, as host:port; by
 	 * default any other member
 	 * @return the cluster after the command

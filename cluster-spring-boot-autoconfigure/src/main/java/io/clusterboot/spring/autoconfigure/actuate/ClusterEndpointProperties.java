@@ -9,11 +9,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * {@link ConfigurationProperties Properties} for the {@link ClusterEndpoint}.
  *
- * @param showValues When to show the values of the application, such as exceptions, the
- * names of locks, the ids of entities and metadata. A request to the cluster port with
- * the secret or a certificate is authorized.
+ * @param showValues When to show the application's values, such as exceptions, lock
+ * names, entity ids and metadata. A request to the cluster port counts as authorized if
+ * it uses the secret or a certificate.
  * @param roles Roles used to determine whether a user is authorized to be shown the
- * values of the application. When empty, all authenticated users are authorized.
+ * application's values. When empty, all authenticated users are authorized.
  */
 @ConfigurationProperties("management.endpoint.cluster")
 public record ClusterEndpointProperties(@DefaultValue("when-authorized") Show showValues,

@@ -13,19 +13,20 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 import org.springframework.context.annotation.ImportRuntimeHints;
 
 /**
- * {@link EndpointWebExtension @EndpointWebExtension} for the {@link ClusterEndpoint}.
- * Operations return status 204, or 400, 404 or 409 with a message that states the reason.
- * A move that has to wait returns 200 with a message.
+ * {@link EndpointWebExtension @EndpointWebExtension} for the {@link ClusterEndpoint}. A
+ * command returns the status 204 if it succeeds. Otherwise it returns 400, 404 or 409
+ * with a message that states the reason. A move that has to wait returns 200 with a
+ * message.
  * <p>
  * The page "The endpoint" of the manual explains most fields of the answers, and their
- * values. The others follow here. In the answer for {@code services}:
+ * values. The remaining fields are explained here. In the answer for {@code services}:
  * <ul>
  * <li>The {@code name} of an application is its {@code spring.application.name}. A member
- * without one has the name of the cluster, or {@code lighthouse} if it has that
- * role.</li>
+ * without that property is listed under the name of the cluster, or under
+ * {@code lighthouse} if it has that role.</li>
  * <li>{@code version} is the {@code clusterboot.app-version}, by default
  * {@code spring.application.version}, which Spring Boot reads from the manifest of your
- * jar. It is absent without any of these, as in an IDE.</li>
+ * jar. The field is absent if none of these is set, as in an IDE.</li>
  * </ul>
  * The path of a look-up escapes characters with a tilde. Percent-encoding does not
  * suffice, because web servers reject an encoded slash.
@@ -33,12 +34,12 @@ import org.springframework.context.annotation.ImportRuntimeHints;
  * In the answer for {@code jobs}, a job or a run has these fields:
  * <ul>
  * <li>{@code problems} says why the job needs attention, and is normally empty.</li>
- * <li>{@code lastSuccess} is the time at which the last successful run was due. It is
- * absent if none of the last 20 runs has succeeded.</li>
+ * <li>{@code lastSuccess} is the time at which the last successful run was due. The field
+ * is absent if none of the last 20 runs has succeeded.</li>
  * <li>{@code manual} is true for a run that an operator has started with the command
  * {@code run}, and false for a scheduled one.</li>
- * <li>{@code durationMillis} is how long the run took. It is absent if the run was
- * skipped, is still running, or its member has crashed during it.</li>
+ * <li>{@code durationMillis} is how long the run took. The field is absent if the run was
+ * skipped or is still in progress, or if its member crashed during the run.</li>
  * <li>{@code detail} is the exception of a failed run, or the reason why a run was
  * interrupted or skipped.</li>
  * </ul>
@@ -49,10 +50,11 @@ import org.springframework.context.annotation.ImportRuntimeHints;
  * <p>
  * The answer for {@code replica-report} has these fields:
  * <ul>
- * <li>{@code open} has the findings that you have neither mended nor accepted, in groups.
- * Each group has the {@code ids} of its findings, the {@code consequence} with several
- * replicas, and the {@code remedy}.</li>
- * <li>{@code hints} has the findings that may be harmless, in such groups.</li>
+ * <li>{@code open} has the findings that you have neither fixed nor accepted, in groups.
+ * Each group has the {@code ids} of its findings, the {@code consequence} of running
+ * several members, and the {@code remedy}.</li>
+ * <li>{@code hints} has the findings that may be harmless, in groups of the same
+ * form.</li>
  * <li>{@code accepted} has the ids that you have declared as intended in
  * {@code clusterboot.replica-report.accepted}.</li>
  * <li>{@code unmatched} has the entries of that property that match no finding. Check
@@ -65,7 +67,7 @@ import org.springframework.context.annotation.ImportRuntimeHints;
  * {@code receivedBytes}.
  * <p>
  * After a network split, the {@code history} has the entries of both sides, and
- * {@code recordedBy} tells you which node, and so which side, has recorded an entry.
+ * {@code recordedBy} tells you which member, and so which side, has recorded an entry.
  */
 @EndpointWebExtension(endpoint = ClusterEndpoint.class)
 @ImportRuntimeHints(EndpointRouter.AnswerRuntimeHints.class)
@@ -83,7 +85,7 @@ public class ClusterEndpointWebExtension {
 
 	/**
 	 * Describe a member, the history, the jobs, the services, the entities, or the
-	 * topics, the messages or the replica report of this node.
+	 * topics, the traffic or the replica report of this member.
 	 * @param address the address of a member, {@code history}, {@code jobs},
 	 * {@code services}, {@code entities}, {@code topics}, {@code traffic} or
 	 * {@code replica-report}
@@ -131,11 +133,11 @@ public class ClusterEndpointWebExtension {
 	}
 
 	/**
-	 * Make the group of this node the primary one, move a singleton, or run, pause or
+	 * Make this member's group the primary group, move a singleton, or run, pause or
 	 * resume a job.
 	 * @param operation {@code take-over}, {@code move}, {@code run}, {@code pause} or
 	 * {@code resume}
-	 * @param singleton the name of the singleton to move, or that of the job
+	 * @param singleton the name of the singleton to move, or the name of the job
 	 * @param to the address of the member that runs the singleton next
 	 * @return an empty response, or the problem
 	 */

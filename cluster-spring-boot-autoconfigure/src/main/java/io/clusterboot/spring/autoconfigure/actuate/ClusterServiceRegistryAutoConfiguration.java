@@ -32,7 +32,8 @@ import org.springframework.core.env.Environment;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for Spring Cloud's
  * {@link Registration}, {@link ServiceRegistry} and their endpoint. Spring Cloud allows
- * only one of each, so it comes last, and backs off for any other registry.
+ * only one bean of each type, so this auto-configuration runs last, and backs off if
+ * there is any other registry.
  */
 @AutoConfiguration(after = ClusterDiscoveryAutoConfiguration.class,
 		afterName = "org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration")

@@ -9,24 +9,25 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * {@link ConfigurationProperties Properties} for nodes through which this node joins, and
- * whose addresses change.
+ * {@link ConfigurationProperties Properties} for contact points, the changing addresses
+ * at which a node looks for its cluster.
  *
- * @param enabled Whether the node looks for other nodes in the database, DNS or
- * Kubernetes, as the other 'clusterboot.contact-points' properties configure, and in
- * ContactPointProvider beans. With 'false', it contacts only the seed nodes.
- * @param dnsName DNS name under which a node finds the addresses of all nodes, such as
- * that of a headless service. A name that starts with an underscore is looked up as the
- * full name of SRV records.
+ * @param enabled Whether a node looks for its cluster at contact points. These come from
+ * the database, DNS or Kubernetes, as the other 'clusterboot.contact-points' properties
+ * configure, and from ContactPointProvider beans. With 'false', a node contacts only the
+ * seed nodes.
+ * @param dnsName DNS name that resolves to the addresses of all members, such as the name
+ * of a headless Service of Kubernetes. A name that starts with an underscore is looked up
+ * as the full name of SRV records.
  * @param dnsServer Address (host:port) of the name server for
  * 'clusterboot.contact-points.dns-name'. By default, the name servers of the operating
  * system are used.
- * @param labelSelector Label selector with which a node finds the pods of all nodes in
- * the Kubernetes API, for example 'app=shop'.
- * @param port Cluster port of the nodes that DNS or Kubernetes lists, unless SRV records
- * contain it. Defaults to the value of 'clusterboot.port'.
- * @param jdbc Whether the nodes find each other through the table 'clusterboot_node' of a
- * database that they share. If 'clusterboot.seed-nodes' is not set, the database then
+ * @param labelSelector Label selector that finds the pods of all members in the
+ * Kubernetes API, for example 'app=shop'.
+ * @param port Cluster port of the members that DNS or Kubernetes lists, unless SRV
+ * records contain the port. Defaults to the value of 'clusterboot.port'.
+ * @param jdbc Whether the members find each other through the table 'clusterboot_node' of
+ * a database that they share. If 'clusterboot.seed-nodes' is not set, the database then
  * also decides which member leads, because 'witness' becomes the default of
  * 'clusterboot.quorum.mode'.
  */
@@ -45,7 +46,7 @@ public record ContactPointProperties(@DefaultValue("true") boolean enabled, @Nul
 	/**
 	 * Creates the properties without contact points in a database.
 	 * @param enabled whether to look up contact points
-	 * @param dnsName the DNS name of the nodes
+	 * @param dnsName the DNS name of the members
 	 * @param dnsServer the address of the name server
 	 * @param labelSelector the label selector of the pods
 	 * @param port the cluster port of the contact points

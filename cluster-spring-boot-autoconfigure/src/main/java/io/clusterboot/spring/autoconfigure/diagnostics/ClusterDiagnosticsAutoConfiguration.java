@@ -17,7 +17,8 @@ import org.springframework.integration.support.SmartLifecycleRoleController;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that checks the configuration of the
- * cluster. That includes the properties for Kubernetes, whether or not it is used.
+ * cluster. The check includes the properties for Kubernetes, even if the application does
+ * not use Kubernetes.
  */
 @AutoConfiguration(after = ClusterAutoConfiguration.class)
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)

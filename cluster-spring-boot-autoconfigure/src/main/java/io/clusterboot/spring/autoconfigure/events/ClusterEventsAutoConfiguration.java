@@ -29,8 +29,8 @@ import org.springframework.context.annotation.Role;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link ClusterWide @ClusterWide}
- * events. It also applies without messaging, so that such an event fails instead of
- * staying local.
+ * events. This auto-configuration also applies if messaging is disabled, so that
+ * publishing such an event fails instead of reaching only the local listeners.
  */
 @AutoConfiguration(after = ClusterTopicsAutoConfiguration.class)
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)

@@ -20,7 +20,7 @@ import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for Spring Boot's gRPC channels to
  * {@code cluster:///role}. These channels use the cluster of their application and keep
- * the service config from their properties.
+ * gRPC's service config from their properties.
  */
 @AutoConfiguration(after = ClusterNameResolverAutoConfiguration.class)
 @ConditionalOnClass({ GrpcChannelBuilderCustomizer.class, GrpcClientDefaultServiceConfigCustomizer.class })

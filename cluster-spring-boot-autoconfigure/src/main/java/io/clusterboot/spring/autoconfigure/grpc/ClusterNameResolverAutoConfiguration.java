@@ -20,8 +20,9 @@ import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the gRPC target
- * {@code cluster:///role}, which is available to all channels of the process. An
- * application without the stubs of gRPC gets it when it uses the provider.
+ * {@code cluster:///role}, which is available to all channels of the process. In an
+ * application without gRPC's stub classes, the target is registered only when the
+ * {@code ClusterNameResolverProvider} bean is first used.
  */
 @AutoConfiguration(after = ClusterAutoConfiguration.class)
 @ConditionalOnBean(Cluster.class)

@@ -23,12 +23,17 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
 /**
- * {@link HealthIndicator} that reports UP while this node is a member of the cluster,
- * even if its group is not the primary one. It reports OUT_OF_SERVICE before the node has
- * joined, while it leaves and after it was removed. It reports DEGRADED while a promise
- * does not hold, as in a split. That status keeps the node in service. A new node that
- * cannot reach the running ones stays OUT_OF_SERVICE. The details never quote the
- * application, because an indicator does not know its reader.
+ * {@link HealthIndicator} that reports UP for a member of the cluster, even if the
+ * member's group is not the primary group. The status is OUT_OF_SERVICE before the node
+ * has joined, while the member leaves, and after it was removed. A newly started node
+ * that cannot reach the running members stays OUT_OF_SERVICE.
+ * <p>
+ * The status is DEGRADED while the member has a problem such as a split, while it cannot
+ * open a connection to another member, and while jobs and locks wait for missing seed
+ * nodes. A DEGRADED member stays ready.
+ * <p>
+ * The details never contain the application's values, such as exception messages, because
+ * a health indicator cannot tell whether its reader is authorized.
  */
 public class ClusterHealthIndicator extends AbstractHealthIndicator {
 

@@ -13,21 +13,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@link DeputyLeaseStore} in the tables {@code clusterboot_lease} and
- * {@code clusterboot_lease_entry} of a database that all nodes share. Supports
+ * {@code clusterboot_lease_entry} of a database that all members share. Supports
  * PostgreSQL, MariaDB, MySQL and H2 servers. Creates the tables on first use. Safe for
  * use by many threads.
  * <p>
- * Each statement is a conditional write that the database commits immediately, so a node
- * that is paused never holds a lock that blocks others. Leases expire by the clock of the
- * database. For a HikariCP pool, the store keeps one connection outside the pool.
+ * Each statement is a conditional write that the database commits immediately, so a
+ * paused member never holds a lock that blocks other members. Leases expire by the clock
+ * of the database. For a HikariCP pool, the store keeps one connection outside the pool.
  * <p>
- * With {@code clusterboot.quorum.mode=witness}, you need not create this store. One that
- * you create ignores {@code clusterboot.jdbc.schema} and
- * {@code clusterboot.jdbc.initialize-schema}. If it uses another database than
- * {@code clusterboot.contact-points.jdbc}, the nodes do not check that their stores share
- * a database. After a failover, such a store waits only for the leader, and not for the
- * other nodes. To give the witness its own {@code DataSource}, declare a bean with
- * {@link WitnessDataSource} instead.
+ * With {@code clusterboot.quorum.mode=witness}, you need not create this store. A store
+ * that you create yourself ignores {@code clusterboot.jdbc.schema} and
+ * {@code clusterboot.jdbc.initialize-schema}. If such a store uses another database than
+ * {@code clusterboot.contact-points.jdbc}, the members do not check that their stores
+ * share one database. After a failover of the database, such a store waits only until the
+ * leader has reached the new primary, and does not wait for the other members. To give
+ * the witness its own {@code DataSource}, declare a bean with {@link WitnessDataSource}
+ * instead.
  */
 public final class JdbcLeaseStore implements DeputyLeaseStore, AutoCloseable {
 
@@ -41,7 +42,7 @@ public final class JdbcLeaseStore implements DeputyLeaseStore, AutoCloseable {
 
 	/**
 	 * Create a store.
-	 * @param dataSource the data source of the database that all nodes share
+	 * @param dataSource the data source of the database that all members share
 	 */
 	public JdbcLeaseStore(DataSource dataSource) {
 		this(new LeaseTable(dataSource, true));

@@ -35,8 +35,8 @@ import org.springframework.util.StringUtils;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link JdbcLeaseStore}, which
  * makes the database of the application, or a {@link WitnessDataSource}, the witness. The
- * store is created only if a witness is configured on this node or required by the other
- * members. The same database holds the contact points if
+ * store is created only if a witness is configured on this member or required by the
+ * other members. The same database holds the contact points if
  * {@code clusterboot.contact-points.jdbc} is set.
  */
 @AutoConfiguration(afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",

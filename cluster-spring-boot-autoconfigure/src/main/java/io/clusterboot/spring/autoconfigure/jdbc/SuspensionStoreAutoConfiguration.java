@@ -19,8 +19,9 @@ import org.springframework.context.annotation.Lazy;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that lets the witness store the
- * pauses of jobs and the minimum times of ShedLock. A {@link LeaseStore} of the
- * application stores none, because it has only promised to keep the lease of the leader.
+ * pauses of jobs and ShedLock's {@code lockAtLeastFor}. A {@link LeaseStore} that your
+ * application declares stores neither, because that interface covers only the leader's
+ * lease.
  */
 @AutoConfiguration(after = ClusterOwnershipAutoConfiguration.class)
 @ConditionalOnBean(OwnershipServices.class)

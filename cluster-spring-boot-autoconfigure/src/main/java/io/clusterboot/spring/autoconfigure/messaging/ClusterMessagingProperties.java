@@ -13,34 +13,35 @@ import org.springframework.util.unit.DataSize;
  * {@link ConfigurationProperties Properties} for messages between members.
  *
  * @param enabled Whether the application can use messages between members. Jobs, locks,
- * entities, events and cache evictions need them, so disable them only in an application
- * that uses nothing but the list of members. As the leader, its member still grants jobs
- * and locks to the others.
+ * entities, events and cache evictions need messages, so disable messaging only in an
+ * application that uses nothing but the list of members. If such a member becomes the
+ * leader, it still grants jobs and locks to the other members.
  * @param maxPayloadSize Maximum size of the payload of a message, between 1KB and 64MB.
- * Sending a larger one fails. Use the same value on all nodes, and keep
+ * Sending a larger payload fails. Use the same value on all members, and keep
  * 'clusterboot.messaging.queue-size' at least as high.
- * @param queueSize Maximum size of the messages that wait on this node to be sent to one
- * listener of another member. It must not be below
+ * @param queueSize Maximum size of the messages that wait on this member to be sent to
+ * one listener of another member. This size must not be below
  * 'clusterboot.messaging.max-payload-size', or the start fails. When the queue is full,
  * further messages fail with QUEUE_FULL, or their sender waits for room if
- * 'clusterboot.messaging.when-full' is 'block'. All streams of this node together read
- * ahead up to four times this size.
- * @param windowSize Maximum size of the messages from one member that wait on this node
- * for one listener. Further messages wait in the queue of the sender, so a slow listener
- * does not fill the memory of this node. While unsent answers of this size wait for a
- * member, the listener starts no further ask of that member.
+ * 'clusterboot.messaging.when-full' is 'block'. All streams that this member serves can
+ * together prefetch up to four times this size.
+ * @param windowSize Maximum size of the messages from one sender that wait on this member
+ * for one listener. Further messages wait in the sender's queue, so a slow listener does
+ * not fill this member's memory. The size also limits the backlog of answers: while
+ * answers of this total size wait to be sent to a member, the listener handles no further
+ * ask from that member.
  * @param maxOutstandingAsks Maximum number of asks (messages that expect an answer) from
- * this node to one listener of a member that are unanswered at the same time. Further
- * asks fail with QUEUE_FULL.
+ * this member to one listener of another member that are unanswered at the same time.
+ * Further asks fail with QUEUE_FULL.
  * @param askTimeout Time after which an ask (a message that expects an answer) fails if
  * no answer has arrived. Raise it if your listeners take longer.
  * @param connectTimeout Time to wait for a connection to a member before messages to it
  * fail.
- * @param whenFull What happens to a message when the queue for its listener is full: it
- * fails at once with QUEUE_FULL, or the sending thread waits for room, up to
+ * @param whenFull What happens to a message when the queue for its listener is full: the
+ * message fails at once with QUEUE_FULL, or the sending thread waits for room, up to
  * 'clusterboot.messaging.ask-timeout'.
  * @param listener Listener properties.
- * @param service Service properties.
+ * @param service Properties for exchange interfaces.
  */
 @ConfigurationProperties("clusterboot.messaging")
 public record ClusterMessagingProperties(@DefaultValue("true") boolean enabled,
@@ -77,11 +78,11 @@ public record ClusterMessagingProperties(@DefaultValue("true") boolean enabled,
 	}
 
 	/**
-	 * Service properties.
+	 * Properties for exchange interfaces.
 	 *
 	 * @param concurrency Number of calls that a member handles at the same time for each
-	 * method of a bean that other members call through an interface annotated with
-	 * ClusterExchange. Further calls wait.
+	 * method of an exchange interface (an interface annotated with ClusterExchange).
+	 * Further calls wait.
 	 */
 	public record Service(@DefaultValue("16") int concurrency) {
 

@@ -17,7 +17,7 @@ import org.springframework.util.StringUtils;
  * {@link ConfigurationProperties Properties} for routers.
  *
  * @param routers Routers by name. A router chooses the member that gets each message that
- * you send through it. Each router is a bean with its name, so
+ * you send through it. Each router is a bean with the router's name, so
  * 'clusterboot.routers.pricing.*' defines the bean 'pricing'.
  */
 @ConfigurationProperties("clusterboot")
@@ -36,19 +36,22 @@ public record ClusterRouterProperties(@DefaultValue Map<String, Router> routers)
 	 *
 	 * @param strategy Strategy that chooses the member for each message.
 	 * @param handler Name of the handler to send to. Defaults to the name of the router.
-	 * @param role Role of the members to send to. By default, messages go to all members.
-	 * @param locality Whether to send to any member, only to this node (local) or only to
-	 * other nodes (remote).
-	 * @param weaklyUp Whether to also send to members that are WEAKLY_UP while a member
-	 * that is UP is reachable.
-	 * @param awaitMembers Time to wait for the first member before a message fails.
+	 * @param role Role of the members to send to. By default, the router chooses among
+	 * all members that have the handler.
+	 * @param locality Whether to send to any member, only to this member (local) or only
+	 * to other members (remote).
+	 * @param weaklyUp Whether WEAKLY_UP members get messages even while an UP member is
+	 * reachable.
+	 * @param awaitMembers Time for which a message waits if there is no member to send it
+	 * to. The message then fails.
 	 * @param slowStart Time during which a member that was unreachable receives a reduced
 	 * share of the messages.
 	 * @param tailChopping Tail-chopping properties.
-	 * @param retries Maximum number of times that an ask is sent to another member after
-	 * its member was lost. Set it only if messages may safely be handled twice.
-	 * @param pool Pool properties. By default, there is no pool, and each member has the
-	 * handler.
+	 * @param retries Maximum number of times that an ask is retried on another member if
+	 * the chosen member is lost before it answers. Set it only if messages may safely be
+	 * handled twice.
+	 * @param pool Pool properties. By default, there is no pool, and the router sends to
+	 * the members' listeners.
 	 */
 	public record Router(@DefaultValue("round-robin") RoutingStrategy strategy, @Nullable String handler,
 			@Nullable String role, @DefaultValue("any") Locality locality, @DefaultValue("false") boolean weaklyUp,

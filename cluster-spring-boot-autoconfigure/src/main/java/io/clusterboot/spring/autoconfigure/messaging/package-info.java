@@ -1,6 +1,6 @@
 /**
  * Auto-configuration for messages between members: templates, listeners, routers and
- * services.
+ * exchange interfaces.
  */
 @NullMarked
 package io.clusterboot.spring.autoconfigure.messaging;

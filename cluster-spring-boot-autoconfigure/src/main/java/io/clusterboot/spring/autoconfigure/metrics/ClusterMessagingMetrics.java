@@ -16,8 +16,8 @@ import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
- * {@link MeterBinder} for the messages of this node and for the load that it reports to
- * other members.
+ * {@link MeterBinder} for the messages of this member and for the load that this member
+ * reports to other members.
  */
 public class ClusterMessagingMetrics implements MeterBinder {
 
@@ -28,7 +28,7 @@ public class ClusterMessagingMetrics implements MeterBinder {
 	/**
 	 * Create new metrics.
 	 * @param messenger the messenger whose messages are counted
-	 * @param load supplies the current load of this node
+	 * @param load supplies the current load of this member
 	 */
 	public ClusterMessagingMetrics(Messenger messenger, Supplier<MemberLoad> load) {
 		this.messenger = messenger;

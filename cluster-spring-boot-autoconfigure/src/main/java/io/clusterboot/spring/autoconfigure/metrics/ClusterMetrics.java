@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
- * {@link MeterBinder} for the state of the cluster as seen by this node.
+ * {@link MeterBinder} for the state of the cluster as seen by this member.
  */
 public class ClusterMetrics implements MeterBinder {
 

@@ -23,7 +23,8 @@ import org.springframework.core.Ordered;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for locks and jobs if the cluster is
- * disabled. It comes last, so that a fallback of the application takes precedence.
+ * disabled. This auto-configuration runs last, so that your application's own fallback
+ * takes precedence.
  */
 @AutoConfiguration
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)

@@ -22,8 +22,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for {@link ClusterTasks}. It also
- * applies if the cluster is disabled.
+ * {@link EnableAutoConfiguration Auto-configuration} for {@link ClusterTasks}. This
+ * auto-configuration also applies if the cluster is disabled.
  */
 @AutoConfiguration
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)

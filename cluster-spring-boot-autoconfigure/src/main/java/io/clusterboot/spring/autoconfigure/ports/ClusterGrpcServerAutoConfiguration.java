@@ -22,8 +22,8 @@ import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that publishes the port of Spring's
- * gRPC server to the other members. This is the port of the web server if the gRPC server
- * is part of it.
+ * gRPC server to the other members. If the gRPC server runs inside the web server, the
+ * web server's port is published.
  */
 @AutoConfiguration(after = ClusterAutoConfiguration.class,
 		afterName = "org.springframework.boot.grpc.server.autoconfigure.GrpcServerAutoConfiguration")

@@ -15,8 +15,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} that keeps the servers of this node
- * running at shutdown until clients have switched to other nodes.
+ * {@link EnableAutoConfiguration Auto-configuration} that keeps this member's web and
+ * gRPC servers running at a shutdown until clients have switched to other members.
  */
 @AutoConfiguration(after = { ClusterAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class })
 @ConditionalOnBean({ Cluster.class, ClusterProperties.class })

@@ -36,10 +36,10 @@ import org.springframework.web.context.WebApplicationContext;
 @ConditionalOnBean(Cluster.class)
 public final class ClusterWebServerAutoConfiguration {
 
-	/** The metadata key for the port of the web server of a member. */
+	/** The metadata key for the port of a member's web server. */
 	public static final String PORT = "http-port";
 
-	/** The metadata key that is {@code true} if the web server of a member uses TLS. */
+	/** The metadata key whose value is {@code true} if a member's web server uses TLS. */
 	public static final String SECURE = ServerKind.SECURE_KEY;
 
 	@Bean

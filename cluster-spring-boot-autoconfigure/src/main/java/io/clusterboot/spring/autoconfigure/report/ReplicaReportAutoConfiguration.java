@@ -33,8 +33,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for the report of what is local to
- * each replica.
+ * {@link EnableAutoConfiguration Auto-configuration} for the replica report, which lists
+ * what each member keeps or does separately.
  */
 @AutoConfiguration(after = ClusterAutoConfiguration.class)
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)

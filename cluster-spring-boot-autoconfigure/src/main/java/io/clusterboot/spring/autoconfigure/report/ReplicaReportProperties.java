@@ -6,14 +6,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * {@link ConfigurationProperties Properties} for the report of what is local to each
- * replica.
+ * {@link ConfigurationProperties Properties} for the replica report, which lists what
+ * each member keeps or does separately.
  *
  * @param accepted Ids of the items that the replica report should not warn of, because
- * each replica is meant to have them separately, such as 'http-sessions' with sticky
+ * each member is meant to have them separately, such as 'http-sessions' with sticky
  * sessions. A "*" in an id matches any text.
  * @param strict Whether the start fails if the replica report finds something that each
- * replica has or does separately, such as a plain scheduled method, unless
+ * member keeps or does separately, such as a plain scheduled method, unless
  * 'clusterboot.replica-report.accepted' lists it.
  */
 @ConfigurationProperties("clusterboot.replica-report")
