@@ -4,8 +4,9 @@ import io.clusterboot.ClusterException;
 import io.clusterboot.internal.logging.Printable;
 
 /**
- * An entity has called one that waits for it, or more than 16 entities would wait for
- * each other. That call was not sent. The message names the chain of calls.
+ * Thrown if an entity calls another entity that is waiting for it, or if more than 16
+ * entities would wait for each other in a chain. The call that fails with this exception
+ * was not sent. The message names the chain of calls.
  * <p>
  * Whether an entity B may call back the entity A that has called it depends on the return
  * types of the two methods:
@@ -19,7 +20,7 @@ import io.clusterboot.internal.logging.Printable;
  * coroutine, or in a callback of another entity's future.</li>
  * </ul>
  * <p>
- * If B does not catch the exception, its instance is discarded, and its caller gets this
+ * If B does not catch the exception, B's instance is discarded, and B's caller gets this
  * exception too. To shorten a chain that is too long, let the first caller make the calls
  * one after the other.
  * <p>
@@ -28,8 +29,8 @@ import io.clusterboot.internal.logging.Printable;
  * <ul>
  * <li>A method that returns {@code void} or a value waits for another entity with
  * {@code join()} or {@code block()}, and that entity calls back.</li>
- * <li>An entity waits for a thread of your own, or for a service on another member, and
- * that thread or service calls the entity.</li>
+ * <li>An entity waits for a thread of your own, or for an exchange method on another
+ * member, and that thread or method calls the entity.</li>
  * <li>Two entities call each other at the same moment, each for a different caller.</li>
  * </ul>
  */

@@ -1,31 +1,33 @@
 package io.clusterboot.entities;
 
 /**
- * Notifies an entity of the start and the end of its instance. No method runs at the same
- * time as a call.
+ * Notifies an entity of the start and the end of its instance. No method of this
+ * interface runs at the same time as a call of that instance.
  */
 public interface EntityLifecycle {
 
 	/**
-	 * Prepares a new instance for its first call, typically by loading its state. If it
-	 * throws an exception, the instance is discarded and the calls that wait for it fail.
+	 * Prepares a new instance for its first call, typically by loading its state. If this
+	 * method throws an exception, the instance is discarded and the calls that wait for
+	 * the activation fail.
 	 * <p>
-	 * The activation also fails if a transaction around this method rolls back. To
-	 * survive a rollback, as of an insert whose row turns out to exist, run that step in
-	 * a transaction of its own and catch the exception.
+	 * The activation also fails if a transaction around this method rolls back. If you
+	 * expect a step to roll back, such as an insert whose row may already exist, run that
+	 * step in a transaction of its own and catch the exception.
 	 * <p>
-	 * Give each attempt to connect a timeout. A member runs only
+	 * If this method opens a connection, give each attempt a timeout. A member runs only
 	 * {@code clusterboot.entities.activation-concurrency} activations of a type at once.
-	 * If all of these hang, no other id can start.
-	 * @param context the id of the entity, and what else the instance needs
+	 * If all of these activations hang, no other id of the type can start on that member.
+	 * @param context the context, with the entity's id and fencing token
 	 */
 	default void activate(EntityContext context) {
 	}
 
 	/**
 	 * Runs the task of a timer. Unlike the task, this method is called through the proxy
-	 * of the bean, so override it to add an annotation such as {@code @Transactional}. It
-	 * also runs the tasks of {@link EntityContext#submit}.
+	 * of the bean, so override this method to add an annotation such as
+	 * {@code @Transactional}. This method also runs the tasks of
+	 * {@link EntityContext#submit}.
 	 * @param task the task to run on the current thread
 	 */
 	default void runTimer(Runnable task) {
@@ -33,14 +35,15 @@ public interface EntityLifecycle {
 	}
 
 	/**
-	 * Ends an instance that is idle or moves to another member. It does not run after a
-	 * failure, so save state before each call returns.
+	 * Called when an instance ends because it is idle or moves to another member. This
+	 * method is not called after a failure, so save the entity's state before each call
+	 * returns.
 	 * <p>
-	 * A call from this method activates the entity that it calls. So do not let two
-	 * entities call each other here, or each keeps bringing the other back. While the
-	 * last member that runs a type is stopping, a call between entities can fail with an
+	 * If this method calls another entity, that entity is activated. So do not let two
+	 * entities call each other here, or they keep activating each other. While the last
+	 * member that runs a type is stopping, a call between entities can fail with an
 	 * {@code UndeliveredException} whose reason is {@code STOPPED}, because no member is
-	 * left to take it.
+	 * left to take the call.
 	 */
 	default void passivate() {
 	}

@@ -6,7 +6,7 @@ package io.clusterboot.entities;
 @FunctionalInterface
 public interface EntityTimer {
 
-	/** Prevents the task from running, unless it has started. */
+	/** Prevents the task from running, unless the task has already started. */
 	void cancel();
 
 }

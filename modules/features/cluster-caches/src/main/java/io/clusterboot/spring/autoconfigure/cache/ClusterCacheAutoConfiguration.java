@@ -36,7 +36,8 @@ import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the invalidation of caches on
- * all members. Each member answers questions about caches, even if it has none.
+ * all members. Each member answers the endpoint's requests about caches, even if the
+ * member has no cache.
  */
 @AutoConfiguration(after = ClusterTopicsAutoConfiguration.class)
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)

@@ -17,11 +17,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * A "*" in a name matches any text.
  * @param maxStaleness Longest time for which a member may still return a cached value
  * after another member has evicted it, between 2s and 24h. While a member is unreachable,
- * the caches are cleared at this interval, so a shorter time then causes more loads.
+ * the listed caches are cleared at this interval, so a shorter time then causes more
+ * loads.
  * @param maxAge Longest time for which a cache in 'clusterboot.cache.names' keeps an
- * entry, between 2s and 365d. It limits how long a value stays stale after a change
+ * entry, between 2s and 365d. This age limits how long a value stays stale after a change
  * without an eviction, such as a manual update of the database.
- * @param assume What you know of your caches, so that members load less often.
+ * @param assume Assumptions about how your code uses its caches, which let members load
+ * less often.
  */
 @ConfigurationProperties(ClusterCacheProperties.PREFIX)
 public record ClusterCacheProperties(@DefaultValue List<String> names, @DefaultValue("10s") Duration maxStaleness,
@@ -43,7 +45,8 @@ public record ClusterCacheProperties(@DefaultValue List<String> names, @DefaultV
 	/**
 	 * Creates properties with the default age.
 	 * @param names the names of the caches
-	 * @param maxStaleness the longest time for which a value outlives its eviction
+	 * @param maxStaleness the longest time for which a member may still return a value
+	 * after its eviction
 	 */
 	public ClusterCacheProperties(List<String> names, Duration maxStaleness) {
 		this(names, maxStaleness, Duration.ofMinutes(10));
@@ -52,7 +55,8 @@ public record ClusterCacheProperties(@DefaultValue List<String> names, @DefaultV
 	/**
 	 * Creates properties without assumptions.
 	 * @param names the names of the caches
-	 * @param maxStaleness the longest time for which a value outlives its eviction
+	 * @param maxStaleness the longest time for which a member may still return a value
+	 * after its eviction
 	 * @param maxAge the longest time for which a cache keeps an entry
 	 */
 	public ClusterCacheProperties(List<String> names, Duration maxStaleness, Duration maxAge) {
@@ -73,17 +77,19 @@ public record ClusterCacheProperties(@DefaultValue List<String> names, @DefaultV
 	}
 
 	/**
-	 * What you know of your caches. A "*" in a name matches any text.
+	 * Assumptions about how your code uses its caches. A "*" in a name matches any text.
 	 *
-	 * @param putIsLoad Names of the caches in which a put after a miss, and putIfAbsent,
-	 * never store a change. The other members then keep their own values, even if these
-	 * differ or cannot be compared.
-	 * @param sameKeys Names of the caches whose cache keys all members build alike,
-	 * unless replicas differ in 'clusterboot.app-version'. The eviction of an unfamiliar
-	 * cache key then removes no other entry.
+	 * @param putIsLoad Names of the caches in which a put after a cache miss, and
+	 * putIfAbsent, only store a loaded value and never a change. After such a put, the
+	 * other members keep their own values, even if those values differ or cannot be
+	 * compared.
+	 * @param sameKeys Names of the caches for which all members build the same cache
+	 * keys. An eviction from another member then removes only the entry with that cache
+	 * key, and no further entries as a precaution. The assumption is ignored while
+	 * members differ in 'clusterboot.app-version'.
 	 * @param noDirtyReads Names of the caches in which a value that was loaded with
-	 * READ_UNCOMMITTED also serves later transactions with that level. It may contain a
-	 * change that was rolled back.
+	 * READ_UNCOMMITTED is also returned to later transactions with that isolation level.
+	 * Such a value may contain a change that was rolled back.
 	 */
 	public record Assume(@DefaultValue List<String> putIsLoad, @DefaultValue List<String> sameKeys,
 			@DefaultValue List<String> noDirtyReads) {

@@ -72,8 +72,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for entities. Without a cluster,
- * they all run in this process.
+ * {@link EnableAutoConfiguration Auto-configuration} for entities. Without a cluster, all
+ * entities run in this process.
  */
 @AutoConfiguration(after = { ClusterAutoConfiguration.class, ClusterMessagingAutoConfiguration.class,
 		ClusterOwnershipAutoConfiguration.class })

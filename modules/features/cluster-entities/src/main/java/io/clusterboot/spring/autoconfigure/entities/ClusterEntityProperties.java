@@ -15,11 +15,11 @@ import org.springframework.util.unit.DataSize;
  * {@link ConfigurationProperties Properties} for entities.
  *
  * @param timeout Time for which a caller waits for the result of a call to an entity
- * before the call fails. It includes the wait for a member that runs the entity, as after
- * a crash.
+ * before the call fails. This time includes any wait for a member to take over the
+ * entity, as after a crash.
  * @param maxInstances Maximum number of entities in the memory of this member. At the
  * limit, the entity that has been idle longest is removed from memory to make room for a
- * new one.
+ * new entity.
  * @param mailboxSize Maximum number of calls that wait for one entity, which handles one
  * call at a time. Further calls to that entity fail.
  * @param queueSize Maximum total size of the calls to one entity type that wait or run on
@@ -32,10 +32,10 @@ import org.springframework.util.unit.DataSize;
  * activates (creates and loads) at the same time. Further activations wait, which limits
  * the load on your database when many entities move.
  * @param context Names of the thread-local values that travel from a caller to an entity.
- * Use 'security' for the identity of Spring Security. For a value of your own, register a
- * ThreadLocalAccessor with Micrometer's ContextRegistry under a name such as 'tenant',
- * and list that name. Set the same list on the callers and on the members that run the
- * entities.
+ * Use 'security' for the name and the authorities of Spring Security's current user. For
+ * a value of your own, register a ThreadLocalAccessor with Micrometer's ContextRegistry
+ * under a name such as 'tenant', and list that name. Set the same list on the callers and
+ * on the members that run the entities.
  */
 @ConfigurationProperties("clusterboot.entities")
 public record ClusterEntityProperties(@DefaultValue("15s") Duration timeout, @DefaultValue("100000") int maxInstances,

@@ -55,8 +55,9 @@ import org.springframework.util.unit.DataSize;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for rate limits that hold for the
- * whole cluster. Without a cluster, they hold for this process. It precedes Spring Cloud
- * Gateway, which has a limiter only if it finds an {@link AsyncProxyManager}.
+ * whole cluster. Without a cluster, the limits hold for this process. This
+ * auto-configuration runs before that of Spring Cloud Gateway, which creates its limiter
+ * only if it finds an {@link AsyncProxyManager}.
  */
 @AutoConfiguration(after = ClusterMessagingAutoConfiguration.class,
 		beforeName = "org.springframework.cloud.gateway.config.GatewayAutoConfiguration")

@@ -8,12 +8,13 @@ import org.springframework.util.unit.DataSize;
  * {@link ConfigurationProperties Properties} for rate limits with Bucket4j.
  *
  * @param enabled Whether to provide the Bucket4j beans ProxyManager and
- * AsyncProxyManager, with which a rate limit applies to all members with the same
- * application name together.
+ * AsyncProxyManager, with which all members with the same application name share each
+ * rate limit.
  * @param maxSize Memory for the buckets (the counters of rate limits) that this member
- * keeps, between 64KB and 512MB. When it is full, a new bucket replaces one that has
- * tokens left and is no emptier, or else its request is denied. Buckets that move between
- * members can use as much again, so allow twice this size in the heap.
+ * keeps, between 64KB and 512MB. When this memory is full, a new bucket replaces a bucket
+ * that has tokens left and is no emptier than the new one. If there is no such bucket,
+ * the request with the new bucket key is denied. Buckets that move between members can
+ * use the same amount of memory again, so allow twice this size in the heap.
  */
 @ConfigurationProperties("clusterboot.bucket4j")
 public record ClusterBucket4jProperties(@DefaultValue("false") boolean enabled,

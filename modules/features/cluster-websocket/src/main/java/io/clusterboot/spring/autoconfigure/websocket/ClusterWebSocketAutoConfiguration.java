@@ -26,8 +26,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} that carries STOMP messages to the
- * browsers of all members, and closes their sockets at a logout.
+ * {@link EnableAutoConfiguration Auto-configuration} that forwards STOMP messages to the
+ * browsers that are connected to any member, and closes a session's WebSockets on all
+ * members at a logout.
  */
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)

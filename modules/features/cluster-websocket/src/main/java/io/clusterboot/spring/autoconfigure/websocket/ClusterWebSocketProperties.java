@@ -13,14 +13,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * {@link ConfigurationProperties Properties} for WebSockets on several members.
  *
  * @param destinations Patterns of STOMP destinations, such as '/topic/**'. A message to
- * such a destination reaches the browsers of all members with the same application name,
- * and not only those of the sender.
- * @param closeOnLogout Whether all members close the WebSockets of an HTTP session of
- * Spring Session when it ends. By default, they do so at a logout. With 'true', they also
- * do when it expires or ends in any other way, and with 'false' never.
+ * such a destination reaches the browsers on all members with the same application name,
+ * and not only the browsers that are connected to the sending member.
+ * @param closeOnLogout Whether all members close the WebSockets of an HTTP session when
+ * Spring Session ends that session. By default, the members close the WebSockets only at
+ * a logout. With 'true', the members also close them when the session expires or ends in
+ * any other way. With 'false', the members never close them.
  * @param sessionCheckInterval Time between two checks that the HTTP session of an open
- * WebSocket still exists, with 'clusterboot.websocket.close-on-logout=true'. If a session
- * expires, or a member misses a logout, the WebSocket stays open until the next check.
+ * WebSocket still exists. Applies only with 'clusterboot.websocket.close-on-logout=true'.
+ * If a session expires, or a member misses a logout, the WebSocket stays open until the
+ * next check.
  */
 @ConfigurationProperties("clusterboot.websocket")
 public record ClusterWebSocketProperties(@DefaultValue List<String> destinations, @Nullable Boolean closeOnLogout,
