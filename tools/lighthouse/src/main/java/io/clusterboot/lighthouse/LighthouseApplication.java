@@ -11,8 +11,8 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 /**
- * An application that is only a seed node: other nodes join the cluster through its fixed
- * address. It starts a web server only if {@code server.port} is set.
+ * An application that is only a seed node: new nodes join the cluster through its fixed
+ * address. The lighthouse starts a web server only if {@code server.port} is set.
  */
 @SpringBootApplication
 @EnableScheduling
