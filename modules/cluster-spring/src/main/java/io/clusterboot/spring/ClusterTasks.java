@@ -18,7 +18,8 @@ import org.springframework.util.Assert;
  * its {@link JobRun}.
  *
  * <pre class="code">
- * ClusterTasks.onOneMember("invoices").schedule(registrar, new CronTask(this::send, cron));
+ * ClusterTasks.onOneMember("invoices")
+ *     .schedule(registrar, new CronTask(this::send, cron));
  * </pre>
  *
  * The usual way is {@link OnOneMember @OnOneMember} on a {@code @Scheduled} method, so

@@ -28,7 +28,9 @@ import org.springframework.beans.factory.DisposableBean;
  * set options, then send:
  *
  * <pre class="code">
- * cluster.anyMember("pricing").withTimeout(Duration.ofSeconds(1)).ask("quotes", request, Quote.class);
+ * cluster.anyMember("pricing")
+ *     .withTimeout(Duration.ofSeconds(1))
+ *     .ask("quotes", request, Quote.class);
  * </pre>
  *
  * To call another member through an interface, which is the usual way, use
