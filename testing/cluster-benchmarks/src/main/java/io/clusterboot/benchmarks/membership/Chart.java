@@ -68,7 +68,7 @@ final class Chart {
 			bar(x, 18, 12, this.systems.get(i), this.systems.get(i).label(), 13);
 		}
 		for (int column = 0; column < this.sizes.size(); column++) {
-			add("<text x=\"%d\" y=\"%d\" font-weight=\"bold\">%d nodes</text>", left(column), TOP - 8,
+			add("<text x=\"%d\" y=\"%d\" font-weight=\"bold\">%d members</text>", left(column), TOP - 8,
 					this.sizes.get(column));
 		}
 		for (int row = 0; row < ROWS.size(); row++) {

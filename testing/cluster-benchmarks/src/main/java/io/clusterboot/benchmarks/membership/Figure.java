@@ -11,7 +11,7 @@ enum Figure {
 
 	crashReportedMillis("crash: reported, s"), crashRemovedMillis("crash: removed, s"),
 
-	silentReportedMillis("silent node: reported, s"), silentRemovedMillis("silent node: removed, s"),
+	silentReportedMillis("silent member: reported, s"), silentRemovedMillis("silent member: removed, s"),
 
 	idleCpuMillis("idle: processor time, ms a second"), idleJvmMillis("idle: of that in the JVM's threads"),
 

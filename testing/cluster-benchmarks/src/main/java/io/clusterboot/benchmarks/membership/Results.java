@@ -64,7 +64,7 @@ record Results(List<Sample> samples) {
 	String tables() {
 		StringBuilder text = new StringBuilder();
 		for (int nodes : sizes()) {
-			text.append("\n### ").append(nodes).append(" nodes\n\n");
+			text.append("\n### ").append(nodes).append(" members\n\n");
 			text.append(row("measure", systems().stream().map(Contender::label), "ratio to the better peer"));
 			text.append("|---".repeat(systems().size() + 2)).append("|\n");
 			for (Figure figure : Figure.values()) {

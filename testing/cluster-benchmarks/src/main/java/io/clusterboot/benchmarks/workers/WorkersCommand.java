@@ -69,7 +69,7 @@ public final class WorkersCommand extends BenchmarkCommand {
 					|---:|---:|---:|---:|---:|---:|
 					""" + rows(lines, "ids", Idle.class, Idle::row);
 			case outbox -> """
-					| connections of a replica | one replica, s | three replicas, s | ratio |
+					| connections of a member | one member, s | three members, s | ratio |
 					|---:|---:|---:|---:|
 					""" + rows(lines, "connections", Drain.class, Drain::row) + "\n"
 					+ rows(lines, "partitions", Spread.class, Spread::sentence);
@@ -249,7 +249,7 @@ public final class WorkersCommand extends BenchmarkCommand {
 
 		String sentence() {
 			return String.format(Locale.ROOT,
-					"The replicas had %s partitions %.1f s after the last application had started.",
+					"The members had %s partitions %.1f s after the last application had started.",
 					each(this.partitions, "%.0f", 1), this.millis / 1000.0);
 		}
 

@@ -44,7 +44,7 @@ class MembershipCommandTests {
 		assertMeasured(results, Contender.clusterboot, Figure.crashReportedMillis, Figure.crashRemovedMillis,
 				Figure.leaveReportedMillis, Figure.leaveRemovedMillis, Figure.idleCpuMillis, Figure.idleJvmMillis,
 				Figure.idleBytes);
-		assertThat(this.out.toString()).contains("### 3 nodes", "| crash: reported, s |");
+		assertThat(this.out.toString()).contains("### 3 members", "| crash: reported, s |");
 	}
 
 	@Test

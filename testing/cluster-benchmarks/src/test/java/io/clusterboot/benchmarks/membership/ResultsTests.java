@@ -19,7 +19,7 @@ class ResultsTests {
 		Results results = new Results(List.of(join(Contender.clusterboot, 900), join(Contender.clusterboot, 100),
 				join(Contender.clusterboot, 200), join(Contender.pekko, 4000), join(Contender.scalecube, 700),
 				join(Contender.scalecube, 900)));
-		assertThat(results.tables().strip().lines()).containsExactly("### 5 nodes", "",
+		assertThat(results.tables().strip().lines()).containsExactly("### 5 members", "",
 				"| measure | Cluster Boot | Pekko | ScaleCube | ratio to the better peer |", "|---|---|---|---|---|",
 				"| join, s | 0.20 (0.10 to 0.90) | 4.0 | 0.80 (0.70 to 0.90) | 0.25 |");
 	}

@@ -32,7 +32,7 @@ class ReportCommandTests {
 	void replacesOnlyTheMarkedPartOfAPage() throws IOException {
 		Path page = write("tables");
 		assertThat(new CommandLine(new ReportCommand()).execute("--directory=" + this.directory)).isZero();
-		assertThat(Files.readString(page)).startsWith("before\n<!-- results: run.jsonl tables -->\n\n### 5 nodes")
+		assertThat(Files.readString(page)).startsWith("before\n<!-- results: run.jsonl tables -->\n\n### 5 members")
 			.endsWith("| join, s | 1.5 |  |\n\n<!-- end of results -->\nafter\n");
 	}
 
