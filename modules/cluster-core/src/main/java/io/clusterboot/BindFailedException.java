@@ -1,7 +1,7 @@
 package io.clusterboot;
 
 /**
- * Thrown when the port of the cluster cannot be bound.
+ * Thrown when the cluster port cannot be bound.
  */
 public final class BindFailedException extends ClusterException {
 

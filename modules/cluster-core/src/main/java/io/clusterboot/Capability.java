@@ -1,13 +1,14 @@
 package io.clusterboot;
 
 /**
- * A part of the protocol that a member announces, so that builds can run together in a
- * rolling update: a node uses a new part only with members that {@link Member#supports
- * support} it, or once {@link ClusterState#allSupport all members do}. Each supported
- * build has all present constants.
+ * A part of the protocol that a member announces, so that different versions can run
+ * together in a rolling update. A member uses a new part only with members that
+ * {@link Member#supports support} it, or once
+ * {@link ClusterState#allSupport all members do}. Each supported version announces all of
+ * the constants below.
  * <p>
- * Later versions add constants. The name of a constant in lower case is its name on the
- * wire.
+ * Later versions add constants. On the wire, a capability has the name of its constant in
+ * lower case.
  */
 public enum Capability {
 
@@ -26,13 +27,13 @@ public enum Capability {
 	 */
 	SUCCESSION,
 
-	/** The routers of the member leave out members that are on standby. */
+	/** The member's routers leave out members that are on standby. */
 	STANDBY,
 
 	/**
 	 * The member sends little while it is idle. It probes most neighbours only rarely,
-	 * exchanges no periodic messages with each other member for its topics, and reads
-	 * from the metadata which jobs a member has.
+	 * and its topics exchange no periodic messages with each other member. It reads the
+	 * jobs of other members from their metadata.
 	 */
 	QUIET
 

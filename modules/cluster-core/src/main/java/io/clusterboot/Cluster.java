@@ -6,16 +6,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Provides access to the cluster that this node belongs to. All methods are thread-safe
+ * Provides access to the cluster that this member belongs to. All methods are thread-safe
  * and never block.
  * <p>
- * The future of a command completes after the listeners have received its events, unless
- * they lag by half a second, or a listener has given the command. Its stages may block,
- * and may run at the same time as listeners and as the stages of other commands.
+ * The future that a command returns completes after the listeners have received the
+ * command's events. The future does not wait for listeners that lag by half a second, or
+ * if a listener has issued the command. Stages that you add to the future may block. They
+ * may run at the same time as listeners and as the stages of other commands.
  * <p>
  * If a Spring application declares its own bean of this type, that bean must open its
- * port and join the cluster. Cluster Boot still publishes its events, and makes it leave
- * at shutdown.
+ * port and join the cluster. Cluster Boot still publishes the bean's events, and makes
+ * the bean leave the cluster at shutdown.
  */
 public interface Cluster {
 
@@ -23,7 +24,7 @@ public interface Cluster {
 	ClusterState state();
 
 	/**
-	 * Returns the id of this node. A node that rejoins after its removal has a new one.
+	 * Returns the id of this member. A node that rejoins after its removal has a new id.
 	 * @return address and incarnation
 	 */
 	default NodeId self() {
@@ -31,9 +32,9 @@ public interface Cluster {
 	}
 
 	/**
-	 * Returns whether this node is the leader in the last published state. After a pause
-	 * of the process or a suspension of the machine, it is not until other members have
-	 * confirmed it.
+	 * Returns whether this member is the leader in the last published state. After a
+	 * pause of the process or a suspension of the machine, this method returns false
+	 * until the voters have confirmed this member as the leader again.
 	 * <p>
 	 * Do not guard work that must run only once with this method, because nothing stops
 	 * that work when the leader changes. Use {@code @OnOneMember} or a lock.
@@ -44,22 +45,23 @@ public interface Cluster {
 	}
 
 	/**
-	 * Returns whether this node is the leader of a role in the last published state. That
-	 * is the reachable UP member with the role that has the lowest address, even if it is
-	 * on standby. If none is UP, a LEAVING one comes first, then a WEAKLY_UP one, a
-	 * JOINING one, and last an EXITING one. While this node knows no leader of the
-	 * cluster, it leads no role.
+	 * Returns whether this member is the leader of a role in the last published state.
+	 * The role leader is the reachable UP member with the role that has the lowest
+	 * address, even if that member is on standby. If no such member is UP, a LEAVING
+	 * member is chosen, or else a WEAKLY_UP, a JOINING or an EXITING member, in that
+	 * order. While this member knows no leader of the cluster, it leads no role.
 	 * <p>
 	 * Addresses are compared by their hosts as text, and then by their ports, so
 	 * {@code 10.0.0.10:7946} is lower than {@code 10.0.0.9:7946}.
 	 * <p>
 	 * Unlike {@link ClusterState#roleLeaders()}, this method is not misled by a pause of
 	 * the process. It returns true only if another member has confirmed the state of this
-	 * node within two heartbeat intervals plus 0.5 s (2.5 s by default), or if this node
-	 * reaches no other member.
+	 * member within two heartbeat intervals plus 0.5 s (2.5 s by default), or if this
+	 * member reaches no other member.
 	 * <p>
-	 * A role leader is not elected, so two members can each believe that they are it. For
-	 * work that must not be done twice, use {@code @OnOneMember} with a role.
+	 * A role leader is not elected, so two members can each believe that they lead the
+	 * same role. For work that must not be done twice, use {@code @OnOneMember} with a
+	 * role.
 	 */
 	default boolean isLeader(String role) {
 		ClusterState state = state();
@@ -67,9 +69,9 @@ public interface Cluster {
 	}
 
 	/**
-	 * Returns whether this node belongs to the primary group: the one group of a cluster
-	 * that has leaders and removes members. The members of any other group continue to
-	 * run, but have no leader.
+	 * Returns whether this member belongs to the primary group: the one group of a
+	 * cluster that has leaders and removes members. The members of any other group
+	 * continue to run, but have no leader.
 	 * @return true if the last published state is that of a primary group
 	 */
 	default boolean isPrimary() {
@@ -77,33 +79,35 @@ public interface Cluster {
 	}
 
 	/**
-	 * Declares that the nodes that this group waits for have ended, so that it gets a
-	 * leader that grants singletons and locks. This applies
+	 * Declares that the missing members for which this group waits have ended, so that
+	 * the group gets a leader that grants singletons and locks. The command applies
 	 * <ul>
 	 * <li>in a group without a majority: all missing votes expire,</li>
-	 * <li>in a primary group whose {@linkplain ClusterState#keysWait() keys wait},</li>
-	 * <li>without seed nodes, if the witness is away, or if the leader and all its
+	 * <li>in a primary group in which {@linkplain ClusterState#keysWait() jobs, locks and
+	 * entities wait},</li>
+	 * <li>without seed nodes, if the witness is unavailable, or if the leader and all its
 	 * deputies have crashed.</li>
 	 * </ul>
-	 * Use it only if the missing nodes have certainly ended. A refused connection does
-	 * not prove that. If they still run, jobs and locks have two owners.
-	 * @return completes when the command was recorded at this node, exceptionally with an
-	 * {@link NotMemberException} if the node is in no group
+	 * Use this command only if the missing members have certainly ended. A refused
+	 * connection does not prove that. If those members still run, jobs and locks have two
+	 * owners.
+	 * @return a future that completes when this member has recorded the command, or fails
+	 * with a {@link NotMemberException} if this node is not a member
 	 */
 	CompletableFuture<Void> takeOver();
 
 	/**
-	 * Leaves the cluster: LEAVING, EXITING, REMOVED.
-	 * @return completes when this node has been removed, or has stopped for another
-	 * reason
+	 * Leaves the cluster. This member becomes LEAVING, then EXITING, and then REMOVED.
+	 * @return a future that completes when this member has been removed, or has stopped
+	 * for another reason
 	 */
 	CompletableFuture<Void> leave();
 
 	/**
 	 * Asks a member to leave.
 	 * @param address the member's address
-	 * @return completes when the command was recorded at this node, exceptionally with a
-	 * {@link NoSuchMemberException} if there is no such member
+	 * @return a future that completes when this member has recorded the command, or fails
+	 * with a {@link NoSuchMemberException} if there is no such member
 	 */
 	CompletableFuture<Void> leave(NodeAddress address);
 
@@ -112,35 +116,35 @@ public interface Cluster {
 	 * incarnation. It loses its singletons, locks and entities, and their work is
 	 * interrupted.
 	 * @param address the member's address
-	 * @return completes when the command was recorded at this node, exceptionally with a
-	 * {@link NoSuchMemberException} if there is no such member, or with a
-	 * {@link NotPrimaryException} if this node is not in the primary group
+	 * @return a future that completes when this member has recorded the command, or fails
+	 * with a {@link NoSuchMemberException} if there is no such member, or with a
+	 * {@link NotPrimaryException} if this member is not in the primary group
 	 */
 	CompletableFuture<Void> down(NodeAddress address);
 
 	/**
-	 * Puts entries into this node's metadata, which all members will see. They belong to
-	 * the process: you can put them before the node has joined, and they remain if it is
-	 * removed and joins again.
+	 * Puts entries into this member's metadata, which all members will see. The entries
+	 * belong to the process: you can put them before this node has joined, and they
+	 * remain if this member is removed and joins again.
 	 * @param entries the entries to put; up to 3 KiB together with your other entries
-	 * (keys and values as UTF-8)
-	 * @return completes when the change was recorded at this node, exceptionally with an
-	 * {@link InvalidSettingException} if the map would be too large
+	 * (metadata keys and values as UTF-8)
+	 * @return a future that completes when this member has recorded the change, or fails
+	 * with an {@link InvalidSettingException} if the metadata would be too large
 	 */
 	CompletableFuture<Void> putMetadata(Map<String, String> entries);
 
 	/**
-	 * Publishes the load of this node to all members.
+	 * Publishes this member's load to all members.
 	 * @param load the load
-	 * @return completes when the load was recorded at this node
+	 * @return a future that completes when this member has recorded the load
 	 */
 	CompletableFuture<Void> reportLoad(MemberLoad load);
 
 	/**
 	 * Subscribes to events. The listener receives the current state as events, and then
-	 * each change, in order and always on the same thread. It may block, take a lock,
-	 * call a member or wait for a command. That delays later events for all listeners,
-	 * but never the cluster.
+	 * each change, in order and always on the same thread. The listener may block, take a
+	 * lock, call a member or wait for a command. Doing so delays later events for all
+	 * listeners, but never the cluster.
 	 * <p>
 	 * In a Spring application, use an {@code @EventListener} method for a
 	 * {@link ClusterEvent} instead.
@@ -150,7 +154,7 @@ public interface Cluster {
 	Subscription subscribe(Consumer<? super ClusterEvent> listener);
 
 	/**
-	 * Returns the last decisions and changes, including those before this node joined.
+	 * Returns the last decisions and changes, including those before this member joined.
 	 * @return up to 1000 entries, the oldest first
 	 */
 	default List<HistoryEntry> history() {

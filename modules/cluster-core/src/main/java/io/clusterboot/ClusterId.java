@@ -3,8 +3,9 @@ package io.clusterboot;
 import java.util.HexFormat;
 
 /**
- * The unique 128-bit id of a cluster, created by the node that forms the cluster. Two
- * nodes with different ids never exchange state. Ordered as an unsigned number.
+ * The unique 128-bit id of a cluster, created by the member that forms the cluster. Two
+ * members with different cluster ids never exchange state. Ids are ordered as unsigned
+ * numbers.
  *
  * @param high the upper 64 bits
  * @param low the lower 64 bits

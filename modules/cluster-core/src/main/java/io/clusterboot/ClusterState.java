@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable snapshot of the cluster as one node sees it.
+ * An immutable snapshot of the cluster as one member sees it.
  */
 public final class ClusterState {
 
@@ -70,7 +70,7 @@ public final class ClusterState {
 		this.lastDecision = from.lastDecision;
 	}
 
-	/** Starts from the state of a node that is in no cluster. */
+	/** Returns a builder with the state of a node that is in no cluster. */
 	public static Builder builder(String name, NodeId self) {
 		return new Builder(name, self);
 	}
@@ -87,7 +87,7 @@ public final class ClusterState {
 		return builder(name, self).view(view).blockedBy(List.copyOf(blockedBy)).build();
 	}
 
-	/** Starts from the values of this state. */
+	/** Returns a builder with the values of this state. */
 	public Builder toBuilder() {
 		return new Builder(this);
 	}
@@ -103,8 +103,8 @@ public final class ClusterState {
 	}
 
 	/**
-	 * Returns the number of this snapshot at this node, one higher than that of the
-	 * previous one; 0 before the node joined.
+	 * Returns the number of this snapshot on this member, which is one higher than the
+	 * number of the previous snapshot; 0 before this node has joined.
 	 */
 	public long view() {
 		return this.view;
@@ -123,14 +123,14 @@ public final class ClusterState {
 		return this.blockedBy;
 	}
 
-	/** Returns the id of this node. */
+	/** Returns the id of this member. */
 	public NodeId self() {
 		return this.self;
 	}
 
 	/**
-	 * Returns all live members, sorted by id, without REMOVED ones; empty before the node
-	 * joined and after it left.
+	 * Returns all live members, sorted by id, without REMOVED ones; empty before this
+	 * node has joined and after it has left.
 	 */
 	public List<Member> members() {
 		return this.members;
@@ -142,8 +142,8 @@ public final class ClusterState {
 	}
 
 	/**
-	 * Returns the members that an observer reports but that are still considered
-	 * reachable, for example because of a bad link, sorted by id.
+	 * Returns the members that an observer cannot reach, for example because of a bad
+	 * link, but that are still considered reachable. The list is sorted by id.
 	 */
 	public List<Unreachability> suspected() {
 		return this.suspected;
@@ -160,16 +160,16 @@ public final class ClusterState {
 	}
 
 	/**
-	 * Returns the leader of each role that has one. After a pause of the process, this
-	 * can still name this node although another member has taken over. To find out
-	 * whether this node leads a role now, call {@link Cluster#isLeader(String)}.
+	 * Returns the leader of each role that has one. After a pause of the process, the map
+	 * can still name this member although another member has taken over. To find out
+	 * whether this member leads a role now, call {@link Cluster#isLeader(String)}.
 	 */
 	public Map<String, NodeId> roleLeaders() {
 		return this.roleLeaders;
 	}
 
 	/**
-	 * Returns other clusters of the same name that this node has found recently, sorted
+	 * Returns other clusters of the same name that this member has found recently, sorted
 	 * by id.
 	 */
 	public List<ForeignCluster> foreignClusters() {
@@ -177,8 +177,8 @@ public final class ClusterState {
 	}
 
 	/**
-	 * Returns whether the group of this node is the primary one, and which nodes vote on
-	 * that.
+	 * Returns this member's group, which tells whether it is the primary group and lists
+	 * the voters.
 	 */
 	public Group group() {
 		return this.group;
@@ -186,7 +186,7 @@ public final class ClusterState {
 
 	/**
 	 * Returns the seed nodes that are not in this group and whose votes have expired. If
-	 * they still run, they are in another group.
+	 * these seed nodes still run, they are in another group.
 	 */
 	public List<Voter> expiredVoters() {
 		return this.expiredVoters;
@@ -194,25 +194,26 @@ public final class ClusterState {
 
 	/**
 	 * Returns whether jobs, locks and entities (the <em>keys</em>) wait although there is
-	 * a leader. That is so if the leader owes its majority to expired votes: it cannot
-	 * exclude that the missing seed nodes run the same work. They have to return, or an
-	 * operator has to {@linkplain Cluster#takeOver() take over}.
+	 * a leader. The work waits if the leader has a majority only because votes have
+	 * expired, since the missing seed nodes may still run the same work. Those seed nodes
+	 * have to return, or an operator has to {@linkplain Cluster#takeOver() take over}.
 	 */
 	public boolean keysWait() {
 		return this.keysWait;
 	}
 
 	/**
-	 * Returns the members that this node declared DOWN last, as the leader; null if it
-	 * never did.
+	 * Returns the last decision in which this member, as the leader, declared members
+	 * DOWN; null if this member has made no such decision.
 	 */
 	public @Nullable DowningDecision lastDecision() {
 		return this.lastDecision;
 	}
 
 	/**
-	 * Returns whether the group of this node is the primary one.
-	 * @return false also while the node is in no group
+	 * Returns whether this member's group is the primary group.
+	 * @return true for the primary group; false for any other group, and while this node
+	 * is not a member
 	 */
 	public boolean isPrimary() {
 		return this.group.primary();
@@ -236,7 +237,7 @@ public final class ClusterState {
 	/**
 	 * Returns the member at an address.
 	 * @param address the address
-	 * @return the newest incarnation there; empty if none is a member
+	 * @return the newest incarnation at that address; empty if no member has the address
 	 */
 	public Optional<Member> member(NodeAddress address) {
 		return this.members.stream()
@@ -245,8 +246,8 @@ public final class ClusterState {
 	}
 
 	/**
-	 * Returns this node as a member.
-	 * @return the member; empty before the node joined and after it was removed
+	 * Returns this member.
+	 * @return the member; empty before this node has joined and after it was removed
 	 */
 	public Optional<Member> selfMember() {
 		return member(this.self);
@@ -266,9 +267,11 @@ public final class ClusterState {
 
 	/**
 	 * Returns whether all members have announced a capability, whatever their status and
-	 * reachability. A member without it can join at any time, as in a rollback.
+	 * reachability. A member without the capability can join at any time, as in a
+	 * rollback.
 	 * @param capability the capability
-	 * @return false also outside a cluster
+	 * @return true if all members have announced it; false while this node is not a
+	 * member
 	 */
 	public boolean allSupport(Capability capability) {
 		return !this.members.isEmpty() && this.members.stream().allMatch((member) -> member.supports(capability));
@@ -284,7 +287,7 @@ public final class ClusterState {
 		return values().hashCode();
 	}
 
-	/** Short, so that events can be logged. */
+	/** Returns a short summary, so that events can be logged. */
 	@Override
 	public String toString() {
 		return "ClusterState[name=" + this.name + ", view=" + this.view + ", members="
@@ -298,8 +301,8 @@ public final class ClusterState {
 	}
 
 	/**
-	 * Builds a {@link ClusterState}. Keeps the collections that it receives and does not
-	 * copy them.
+	 * Builds a {@link ClusterState}. The builder keeps the collections that it receives
+	 * and does not copy them.
 	 */
 	public static final class Builder {
 
@@ -417,7 +420,7 @@ public final class ClusterState {
 			return this;
 		}
 
-		/** By default, the group is the primary one if there is a cluster id. */
+		/** Sets the group. By default, the group is primary if there is a cluster id. */
 		public Builder group(Group group) {
 			this.group = group;
 			return this;

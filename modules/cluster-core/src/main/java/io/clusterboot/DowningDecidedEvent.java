@@ -1,8 +1,9 @@
 package io.clusterboot;
 
 /**
- * Published when this node, as the leader, has declared unreachable members DOWN. The
- * event follows the events of these members, and is not published by other nodes.
+ * Published when this member, as the leader, has declared unreachable members DOWN. The
+ * event follows the {@link MemberDownEvent} of each of these members. Only the leader
+ * publishes it.
  *
  * @param decision the members and the reason
  * @param state the state after the change

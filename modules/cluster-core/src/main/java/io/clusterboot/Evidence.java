@@ -1,13 +1,14 @@
 package io.clusterboot;
 
 /**
- * Why an observer cannot reach a subject, from the weakest to the strongest evidence.
+ * Why an observer cannot reach the member that it watches (the subject). The constants
+ * are ordered from the weakest to the strongest evidence.
  */
 public enum Evidence {
 
 	/**
 	 * Another member can reach the subject, so only the link between observer and subject
-	 * is bad. This is not an accusation.
+	 * is bad. This evidence does not count towards considering the subject unreachable.
 	 */
 	LINK,
 
@@ -18,8 +19,8 @@ public enum Evidence {
 	UNREACHABLE,
 
 	/**
-	 * The host of the subject refuses connections. Usually the process has ended, but a
-	 * firewall can refuse connections to one that runs.
+	 * The subject's host refuses connections. Usually the process has ended, but a
+	 * firewall can refuse connections to a running process.
 	 */
 	CRASHED
 

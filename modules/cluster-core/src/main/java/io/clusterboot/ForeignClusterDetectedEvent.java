@@ -1,9 +1,9 @@
 package io.clusterboot;
 
 /**
- * Published when this node has found another cluster of the same name.
+ * Published when this member has found another cluster of the same name.
  *
- * @param contact the address of one of its members
+ * @param contact the address of a member of the other cluster
  * @param foreignId the id of the other cluster
  * @param state the state after the change
  */

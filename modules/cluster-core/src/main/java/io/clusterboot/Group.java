@@ -9,20 +9,22 @@ import io.clusterboot.Voter.State;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The group of members that a node reaches: whether it is the primary one, which nodes
- * vote on that, and which settings are in force.
+ * The group of members that a member can reach. The record tells whether the group is the
+ * primary group, who votes on that, and which settings are in force.
  *
  * @param primary whether this group has a majority of the votes; only such a group has
  * leaders, removes members and promotes joining members to UP
- * @param voters the nodes that vote, as far as this node sees them
- * @param settings the settings in force; null while the node is in no group
- * @param wanted the settings of members whose configuration differs from those in force
- * @param witness the state of the vote of the witness; null if this node does not need it
+ * @param voters the voters, as far as this member sees them
+ * @param settings the settings in force; null while this node is not a member
+ * @param wanted the settings of members whose configuration differs from the settings in
+ * force
+ * @param witness the state of the witness's vote; null if this member does not need that
+ * vote
  */
 public record Group(boolean primary, List<Voter> voters, @Nullable GroupSettings settings,
 		Map<NodeAddress, GroupSettings> wanted, @Nullable State witness) {
 
-	/** A node that is in no group. */
+	/** The group of a node that is not a member. */
 	public static final Group NONE = new Group(false, List.of(), null, Map.of());
 
 	public Group {
@@ -33,8 +35,8 @@ public record Group(boolean primary, List<Voter> voters, @Nullable GroupSettings
 	/**
 	 * Creates a group that does not need the vote of a witness.
 	 * @param primary whether this group has a majority of the votes
-	 * @param voters the nodes that vote
-	 * @param settings the settings in force; null while the node is in no group
+	 * @param voters the voters
+	 * @param settings the settings in force; null while this node is not a member
 	 * @param wanted the settings of members whose configuration differs
 	 */
 	public Group(boolean primary, List<Voter> voters, @Nullable GroupSettings settings,

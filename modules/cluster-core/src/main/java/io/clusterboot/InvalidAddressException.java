@@ -1,7 +1,7 @@
 package io.clusterboot;
 
 /**
- * Thrown when a text is not a {@link NodeAddress}.
+ * Thrown when a string is not a valid {@link NodeAddress}.
  */
 public final class InvalidAddressException extends ClusterException {
 
@@ -9,7 +9,7 @@ public final class InvalidAddressException extends ClusterException {
 
 	/**
 	 * Creates an exception.
-	 * @param value the text
+	 * @param value the invalid string
 	 * @param reason what is wrong and what is expected
 	 */
 	public InvalidAddressException(String value, String reason) {
@@ -17,7 +17,7 @@ public final class InvalidAddressException extends ClusterException {
 		this.value = value;
 	}
 
-	/** Returns the text that is not an address. */
+	/** Returns the string that is not an address. */
 	public String value() {
 		return this.value;
 	}

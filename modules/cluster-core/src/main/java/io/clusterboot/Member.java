@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class Member {
 
 	/**
-	 * The key of the metadata whose value {@code true} puts a member on
-	 * {@linkplain #isStandby() standby}. Any other value activates it.
+	 * The metadata key whose value {@code true} puts a member on
+	 * {@linkplain #isStandby() standby}. With any other value, the member is active.
 	 */
 	public static final String STANDBY_KEY = "clusterboot.standby";
 
@@ -52,14 +52,14 @@ public final class Member {
 	}
 
 	/**
-	 * Starts from a reachable member that is {@link MemberStatus#UP} and has no roles and
-	 * no capabilities.
+	 * Returns a builder for a reachable member that is {@link MemberStatus#UP} and has no
+	 * roles and no capabilities.
 	 */
 	public static Builder builder(NodeId id) {
 		return new Builder(id);
 	}
 
-	/** Starts from the values of this member. */
+	/** Returns a builder with the values of this member. */
 	public Builder toBuilder() {
 		return new Builder(this);
 	}
@@ -72,7 +72,10 @@ public final class Member {
 		return this.status;
 	}
 
-	/** Returns whether the observers of the member agree that it can be reached. */
+	/**
+	 * Returns whether the member is considered reachable. By default, a member is
+	 * unreachable when most of its observers cannot reach it.
+	 */
 	public boolean reachable() {
 		return this.reachable;
 	}
@@ -99,7 +102,7 @@ public final class Member {
 		return this.metadata;
 	}
 
-	/** Returns the load of the member; null if it does not report any. */
+	/** Returns the member's load; null if the member reports none. */
 	public @Nullable MemberLoad load() {
 		return this.load;
 	}
@@ -108,7 +111,10 @@ public final class Member {
 		return this.id.address();
 	}
 
-	/** Returns whether the member takes no singletons, entities and routed messages. */
+	/**
+	 * Returns whether the member is on standby. Such a member runs no singletons or
+	 * entities, and routers send it only broadcasts and local messages.
+	 */
 	public boolean isStandby() {
 		return "true".equals(this.metadata.get(STANDBY_KEY));
 	}
@@ -145,8 +151,8 @@ public final class Member {
 	}
 
 	/**
-	 * Builds a {@link Member}. Keeps the collections that it receives and does not copy
-	 * them.
+	 * Builds a {@link Member}. The builder keeps the collections that it receives and
+	 * does not copy them.
 	 */
 	public static final class Builder {
 

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
  * {@link MemberLeavingEvent}.
  * <p>
  * A member that is declared DOWN while it still runs receives this event about itself
- * too, with {@link #isSelf()} true. A leaving member may miss it and only learn of its
- * removal, so use {@link MembershipEndedEvent} to notice that this node is out of the
- * cluster.
+ * too, with {@link #isSelf()} true. A leaving member may miss this event and only learn
+ * of its removal, so use {@link MembershipEndedEvent} to notice that this node is no
+ * longer a member.
  *
  * @param member the member
- * @param previousStatus the status that this node saw before, or {@code null}
+ * @param previousStatus the status that this member saw before, or {@code null}
  * @param state the state after the change
  */
 public record MemberDownEvent(Member member, @Nullable MemberStatus previousStatus,

@@ -1,14 +1,14 @@
 package io.clusterboot;
 
 /**
- * The load of a node, smoothed over time. The values are integers, so that they are
+ * The load of a member, smoothed over time. The values are integers, so that they are
  * exactly equal on all members.
  *
  * @param heapPermille used part of the maximum heap, in thousandths
  * @param processCpuPermille part of all processors that the process uses, in thousandths
  * @param systemCpuPermille part of all processors that the machine uses, in thousandths
- * @param queueDelayMicros how long a message waits at the node until its handler begins,
- * in microseconds
+ * @param queueDelayMicros how long a message waits on the member until its handler
+ * begins, in microseconds
  */
 public record MemberLoad(int heapPermille, int processCpuPermille, int systemCpuPermille, int queueDelayMicros) {
 
@@ -37,7 +37,7 @@ public record MemberLoad(int heapPermille, int processCpuPermille, int systemCpu
 	}
 
 	/**
-	 * Creates a sample from parts.
+	 * Creates a sample from fractions.
 	 * @param heap used part of the heap, 0 to 1
 	 * @param processCpu part of the processors that the process uses, 0 to 1
 	 * @param systemCpu part of the processors that the machine uses, 0 to 1
@@ -54,8 +54,9 @@ public record MemberLoad(int heapPermille, int processCpuPermille, int systemCpu
 	}
 
 	/**
-	 * Returns the free capacity: the mean of the unused parts of heap, processors and
-	 * queue.
+	 * Returns the free capacity: the mean of the unused fractions of the heap, the
+	 * processors and the message queue. The queue counts as fully used at a delay of 100
+	 * ms.
 	 * @return 0 to 1
 	 */
 	public double spare() {
@@ -67,8 +68,9 @@ public record MemberLoad(int heapPermille, int processCpuPermille, int systemCpu
 	/**
 	 * Returns whether the difference to another sample is worth publishing.
 	 * @param other the other sample
-	 * @return true if the use of the heap or of the processors differs by at least 5 %,
-	 * or if one queue delay is at least twice the other one and more than a millisecond
+	 * @return true if the use of the heap or of the processors differs by at least 5
+	 * percentage points, or if the longer queue delay exceeds a millisecond and is at
+	 * least twice the shorter delay
 	 */
 	public boolean differsFrom(MemberLoad other) {
 		int step = WHOLE / 20;

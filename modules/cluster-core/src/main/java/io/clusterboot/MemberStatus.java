@@ -6,13 +6,13 @@ package io.clusterboot;
  */
 public enum MemberStatus {
 
-	/** Accepted by a member, but not yet seen by all. */
+	/** Accepted by a member, but not yet seen by all members. */
 	JOINING,
 
 	/**
 	 * Admitted while the group is not primary, or while agreement has been missing for
-	 * {@code clusterboot.weakly-up-after}. It becomes UP as soon as all members of the
-	 * primary group agree.
+	 * {@code clusterboot.weakly-up-after}. The member becomes UP as soon as all members
+	 * of the primary group agree.
 	 */
 	WEAKLY_UP,
 
@@ -22,7 +22,7 @@ public enum MemberStatus {
 	/** Leaving, but still counts for agreement and can still be the leader. */
 	LEAVING,
 
-	/** All members have seen that it is leaving; about to be removed. */
+	/** About to be removed, as all members have seen that the member is leaving. */
 	EXITING,
 
 	/** Declared DOWN by an operator or by the leader; about to be removed. */
@@ -33,7 +33,7 @@ public enum MemberStatus {
 
 	/**
 	 * Returns whether members with this status count for agreement and can be the leader.
-	 * A LEAVING member only does if it was UP.
+	 * For a LEAVING member, that holds only if the member was UP before.
 	 * @return true for {@link #UP} and {@link #LEAVING}
 	 */
 	public boolean isFullMember() {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * Published when a member is UP and can receive work.
  *
  * @param member the member
- * @param previousStatus the status that this node saw before, or {@code null}
+ * @param previousStatus the status that this member saw before, or {@code null}
  * @param state the state after the change
  */
 public record MemberUpEvent(Member member, @Nullable MemberStatus previousStatus,

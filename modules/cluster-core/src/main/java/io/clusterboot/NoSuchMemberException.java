@@ -1,7 +1,7 @@
 package io.clusterboot;
 
 /**
- * Thrown when a command names an address at which no member is live.
+ * Thrown when a command names an address that no current member has.
  */
 public final class NoSuchMemberException extends ClusterException {
 

@@ -6,10 +6,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address at which a node is reached: a host name or IP literal, and a TCP port.
- * Addresses are ordered by host, then port. This order determines the leader and must be
- * the same on every node. Therefore hosts are stored in lower case and compared as text,
- * without a name lookup.
+ * The address at which a member is reached: a host name or IP literal, and a TCP port.
+ * Addresses are ordered by host, then port. This order determines which member is elected
+ * the leader, and must be the same on every member. Therefore hosts are stored in lower
+ * case and compared as text, without a name lookup.
  *
  * @param host host name, IPv4 literal or IPv6 literal (without brackets), not blank, at
  * most 255 characters
@@ -38,8 +38,9 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
 	}
 
 	/**
-	 * Reads {@code host:port}; an IPv6 literal stands in brackets, {@code [::1]:7946}.
-	 * @param text the text to read
+	 * Parses {@code host:port}. An IPv6 literal must be in brackets, as in
+	 * {@code [::1]:7946}.
+	 * @param text the text to parse
 	 * @return the address
 	 * @throws InvalidAddressException if the text is not an address with a port
 	 */
@@ -48,8 +49,8 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
 	}
 
 	/**
-	 * Reads {@code host:port} or {@code host}; an IPv6 literal stands in brackets.
-	 * @param text the text to read
+	 * Parses {@code host:port} or {@code host}. An IPv6 literal must be in brackets.
+	 * @param text the text to parse
 	 * @param defaultPort the port if the text has none
 	 * @return the address
 	 * @throws InvalidAddressException if the text is not an address

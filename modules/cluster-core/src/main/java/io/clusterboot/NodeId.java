@@ -5,11 +5,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The id of one incarnation of a node. Ordered by address, then incarnation.
+ * The id of one incarnation of a member. Ids are ordered by address, then incarnation.
  *
- * @param address where the node is reached
- * @param incarnation positive and based on the time, so that a restarted node has a
- * higher one than before
+ * @param address where the member is reached
+ * @param incarnation a positive number that is based on the time, so that a restarted
+ * member has a higher incarnation than before
  */
 public record NodeId(NodeAddress address, long incarnation) implements Comparable<NodeId> {
 

@@ -1,7 +1,7 @@
 package io.clusterboot;
 
 /**
- * Thrown when a command needs the primary group and this node belongs to another one.
+ * Thrown when a command needs the primary group and this member belongs to another group.
  */
 public final class NotPrimaryException extends ClusterException {
 

@@ -1,8 +1,8 @@
 package io.clusterboot;
 
 /**
- * Published when the group of this node has become the primary one, which has a leader
- * and removes members.
+ * Published when this member's group has become the primary group, which has a leader and
+ * removes members.
  *
  * @param state the state after the change
  */

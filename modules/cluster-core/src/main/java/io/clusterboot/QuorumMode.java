@@ -1,7 +1,7 @@
 package io.clusterboot;
 
 /**
- * Whose votes make a group of members the primary one.
+ * Determines whose votes make a group of members the primary group.
  */
 public enum QuorumMode {
 
@@ -10,12 +10,12 @@ public enum QuorumMode {
 
 	/**
 	 * The seed nodes and a {@link LeaseStore} vote: any seed node together with the store
-	 * makes a group primary, as do all seed nodes without it. Without seed nodes, or with
-	 * all of them on loopback, the store is the only voter.
+	 * makes a group primary, as do all seed nodes without the store. Without seed nodes,
+	 * or with all of them on loopback, the store is the only voter.
 	 */
 	WITNESS,
 
-	/** There is no vote: every group is primary, also when the cluster is split. */
+	/** There is no vote: every group is primary, even when the cluster is split. */
 	NONE
 
 }

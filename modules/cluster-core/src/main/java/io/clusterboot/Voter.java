@@ -5,11 +5,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that votes on which group of members is primary, as one member sees it.
+ * A voter, as one member sees it. The voters decide which group of members is primary.
  *
  * @param address the address, which identifies the voter
  * @param state whether its vote counts for this group
- * @param since since when the voter has been in this state; null if its vote counts
+ * @param since the time at which the voter entered this state; null if its vote counts
  * @param expiresAt when the vote expires; null if that is unknown
  */
 public record Voter(NodeAddress address, State state, @Nullable Instant since, @Nullable Instant expiresAt) {
@@ -23,7 +23,7 @@ public record Voter(NodeAddress address, State state, @Nullable Instant since, @
 		/** The voter answers, but is not a member of this group. */
 		VOTES_ELSEWHERE,
 
-		/** The host of the voter refuses connections. */
+		/** The voter's host refuses connections. */
 		REFUSES,
 
 		/** The voter does not answer. */

@@ -20,7 +20,7 @@ import io.clusterboot.internal.Validity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a node.
+ * The settings of a member.
  */
 public final class ClusterSettings {
 
@@ -70,22 +70,22 @@ public final class ClusterSettings {
 		this.values.contactPoints = List.copyOf(from.contactPoints);
 	}
 
-	/** Starts from the defaults. */
+	/** Returns a builder with the defaults. */
 	public static Builder builder() {
 		return new Builder();
 	}
 
-	/** Starts from these settings. */
+	/** Returns a builder with these settings. */
 	public Builder toBuilder() {
 		return new Builder(this.values);
 	}
 
-	/** Returns the name of the cluster. Nodes with another name are refused. */
+	/** Returns the name of the cluster. A node with another cluster name cannot join. */
 	public String name() {
 		return this.values.name;
 	}
 
-	/** Returns the address at which other nodes reach this node. */
+	/** Returns the address at which other members reach this member. */
 	public NodeAddress address() {
 		return this.values.address;
 	}
@@ -104,7 +104,7 @@ public final class ClusterSettings {
 		return this.values.appVersion;
 	}
 
-	/** Returns the entries that all members see. */
+	/** Returns this member's metadata, which all members see. */
 	public Map<String, String> metadata() {
 		return this.values.metadata;
 	}
@@ -134,20 +134,23 @@ public final class ClusterSettings {
 		return this.values.shutdownTimeout;
 	}
 
-	/** Returns the seed nodes, through which this node joins and which vote. */
+	/**
+	 * Returns the seed nodes, through which this node joins and which vote for the
+	 * leader.
+	 */
 	public List<NodeAddress> seedNodes() {
 		return this.values.seedNodes;
 	}
 
-	/** Returns the sources of further nodes through which this node joins. */
+	/** Returns the providers of further addresses through which this node joins. */
 	public List<ContactPointProvider> contactPoints() {
 		return this.values.contactPoints;
 	}
 
 	/**
-	 * Returns the settings that this node wants for all members. Without seed nodes and
-	 * contact points, it is the only voter, unless it has a witness. A witness also
-	 * replaces seed nodes that are all on loopback.
+	 * Returns the settings that this member proposes for all members. A member that has
+	 * no seed nodes, no contact points and no witness is the only voter itself. If there
+	 * is a witness and all seed nodes are on loopback, the witness is the only voter.
 	 */
 	public GroupSettings groupSettings() {
 		return new GroupSettings(this.values.failureDetector.observers(), this.values.quorum.mode(), voters());
@@ -172,7 +175,7 @@ public final class ClusterSettings {
 	}
 
 	/**
-	 * Returns how long the node tries to join; null if it tries indefinitely.
+	 * Returns how long this node tries to join; null if it tries indefinitely.
 	 */
 	public @Nullable Duration joinTimeout() {
 		return this.values.joinTimeout;
@@ -183,7 +186,7 @@ public final class ClusterSettings {
 		return this.values.onRemoved;
 	}
 
-	/** Returns what this node does about another cluster of the same name. */
+	/** Returns what this member does about another cluster of the same name. */
 	public OnForeignCluster onForeignCluster() {
 		return this.values.onForeignCluster;
 	}
@@ -201,17 +204,17 @@ public final class ClusterSettings {
 	}
 
 	/**
-	 * Returns by how much this node multiplies its timeouts. It waits that much longer
-	 * before it considers another member failed. Leases last longer by the smallest
-	 * factor of all members.
+	 * Returns the factor by which this member multiplies its timeouts, such as the time
+	 * after which it considers another member failed. The duration of leases is
+	 * multiplied by the smallest factor of all members.
 	 */
 	public int timeoutFactor() {
 		return this.values.timeoutFactor;
 	}
 
 	/**
-	 * Returns the timeout factor that the previous process of this node may have had. It
-	 * matters only if it is above {@link #timeoutFactor}.
+	 * Returns the timeout factor that this member may have had before its restart. The
+	 * value matters only if it is above {@link #timeoutFactor}.
 	 */
 	public int formerTimeoutFactor() {
 		return this.values.formerTimeoutFactor;
@@ -333,16 +336,17 @@ public final class ClusterSettings {
 			this.formerTimeoutFactor = from.formerTimeoutFactor;
 		}
 
-		/** Up to 255 characters. The default is "cluster". */
+		/** Sets the cluster name, of up to 255 characters. The default is "cluster". */
 		public Builder name(String name) {
 			this.name = name;
 			return this;
 		}
 
 		/**
-		 * Port 0 selects a free port. The default is 127.0.0.1:7946. A seed node needs
-		 * the address under which it is listed, but {@code localhost} and
-		 * {@code 127.0.0.1} stand for each other.
+		 * Sets the address at which other members reach this member. Port 0 selects a
+		 * free port. The default is 127.0.0.1:7946. A seed node needs the address under
+		 * which it is listed, but {@code localhost} and {@code 127.0.0.1} are
+		 * interchangeable.
 		 */
 		public Builder address(NodeAddress address) {
 			this.address = address;
@@ -350,7 +354,8 @@ public final class ClusterSettings {
 		}
 
 		/**
-		 * Wildcards are allowed. The default, an empty text, is the host of the address.
+		 * Sets the host to listen on, which may be a wildcard address. The default, an
+		 * empty string, selects the host of this member's address.
 		 */
 		public Builder bindHost(String bindHost) {
 			this.bindHost = bindHost;
@@ -358,27 +363,28 @@ public final class ClusterSettings {
 		}
 
 		/**
-		 * Set this if other nodes reach this node at a different port, for example one
-		 * that a container publishes. The default, null, is the port of the address.
+		 * Sets the port to listen on. Set it if other members reach this member at a
+		 * different port, for example one that a container publishes. The default, null,
+		 * selects the port of this member's address.
 		 */
 		public Builder bindPort(@Nullable Integer bindPort) {
 			this.bindPort = bindPort;
 			return this;
 		}
 
-		/** Up to 32 roles, each of up to 64 bytes in UTF-8. */
+		/** Sets up to 32 roles, each of up to 64 bytes in UTF-8. */
 		public Builder roles(Collection<String> roles) {
 			this.roles = new TreeSet<>(roles);
 			return this;
 		}
 
-		/** Up to 255 characters. */
+		/** Sets the version of the application, of up to 255 characters. */
 		public Builder appVersion(String appVersion) {
 			this.appVersion = appVersion;
 			return this;
 		}
 
-		/** Up to 3 KiB for all keys and values, as UTF-8. */
+		/** Sets the metadata, whose keys and values may have up to 3 KiB in UTF-8. */
 		public Builder metadata(Map<String, String> metadata) {
 			this.metadata = metadata;
 			return this;
@@ -401,15 +407,18 @@ public final class ClusterSettings {
 			return this;
 		}
 
-		/** Up to 1 h; 0 stops without leaving. The default is 10 s. */
+		/**
+		 * Up to 1 h. With 0, the member stops without leaving the cluster. The default is
+		 * 10 s.
+		 */
 		public Builder shutdownTimeout(Duration shutdownTimeout) {
 			this.shutdownTimeout = shutdownTimeout;
 			return this;
 		}
 
 		/**
-		 * Up to 100 nodes, in any order. By default there are none, and the node forms
-		 * its own cluster.
+		 * Sets up to 100 seed nodes, in any order. By default there are none, and a node
+		 * that has no contact points either forms its own cluster.
 		 */
 		public Builder seedNodes(List<NodeAddress> seedNodes) {
 			this.seedNodes = seedNodes;
@@ -428,7 +437,7 @@ public final class ClusterSettings {
 			return this;
 		}
 
-		/** From 1 s to 1 d. The default, null, tries indefinitely. */
+		/** From 1 s to 1 d. With the default, null, the node tries indefinitely. */
 		public Builder joinTimeout(@Nullable Duration joinTimeout) {
 			this.joinTimeout = joinTimeout;
 			return this;
@@ -467,7 +476,10 @@ public final class ClusterSettings {
 			return this;
 		}
 
-		/** From 1 to 10. Set it while you lower the timeout factor. The default is 1. */
+		/**
+		 * From 1 to 10. In an update that lowers the timeout factor, set this value to
+		 * the old factor. The default is 1.
+		 */
 		public Builder formerTimeoutFactor(int formerTimeoutFactor) {
 			this.formerTimeoutFactor = formerTimeoutFactor;
 			return this;

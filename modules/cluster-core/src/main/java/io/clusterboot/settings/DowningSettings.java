@@ -8,7 +8,7 @@ import io.clusterboot.InvalidSettingException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the primary group removes members that it does not reach.
+ * The settings that determine when the primary group removes unreachable members.
  */
 public final class DowningSettings {
 
@@ -28,25 +28,28 @@ public final class DowningSettings {
 		this.values = new Builder(from);
 	}
 
-	/** Starts from the defaults. */
+	/** Returns a builder with the defaults. */
 	public static Builder builder() {
 		return new Builder();
 	}
 
-	/** Starts from these settings. */
+	/** Returns a builder with these settings. */
 	public Builder toBuilder() {
 		return new Builder(this.values);
 	}
 
 	/**
-	 * Returns how long members must be unreachable; null derives it from the size of the
-	 * cluster.
+	 * Returns how long members must be unreachable before the leader removes them; null
+	 * if that time is derived from the size of the cluster.
 	 */
 	public @Nullable Duration stableAfter() {
 		return this.values.stableAfter;
 	}
 
-	/** Returns how long members must be unreachable if all of them refuse connections. */
+	/**
+	 * Returns how long members must be unreachable before the leader removes them, if all
+	 * of them refuse connections.
+	 */
 	public Duration crashStableAfter() {
 		return this.values.crashStableAfter;
 	}
@@ -102,8 +105,8 @@ public final class DowningSettings {
 		}
 
 		/**
-		 * From 1 s to 1 h. The default, null, derives it from the size of the cluster: 7
-		 * s with 5 members, 30 s with 1000.
+		 * From 1 s to 1 h. With the default, null, the time is derived from the size of
+		 * the cluster: 7 s with 5 members, 30 s with 1000.
 		 */
 		public Builder stableAfter(@Nullable Duration stableAfter) {
 			this.stableAfter = stableAfter;

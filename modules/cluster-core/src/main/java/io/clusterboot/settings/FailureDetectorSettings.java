@@ -8,7 +8,8 @@ import io.clusterboot.InvalidSettingException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How members observe each other. The defaults suit a local network.
+ * The settings that determine how members observe each other. The defaults suit a local
+ * network.
  */
 public final class FailureDetectorSettings {
 
@@ -33,12 +34,12 @@ public final class FailureDetectorSettings {
 		this.values = new Builder(from);
 	}
 
-	/** Starts from the defaults. */
+	/** Returns a builder with the defaults. */
 	public static Builder builder() {
 		return new Builder();
 	}
 
-	/** Starts from these settings. */
+	/** Returns a builder with these settings. */
 	public Builder toBuilder() {
 		return new Builder(this.values);
 	}
@@ -53,7 +54,7 @@ public final class FailureDetectorSettings {
 		return this.values.threshold;
 	}
 
-	/** Returns the acceptable silence beyond the expected interval. */
+	/** Returns how long a member may be silent beyond the expected interval. */
 	public Duration acceptablePause() {
 		return this.values.acceptablePause;
 	}
@@ -71,14 +72,14 @@ public final class FailureDetectorSettings {
 		return this.values.observers;
 	}
 
-	/** Returns how the reports of observers become a verdict. */
+	/** Returns the rule by which observers' reports make a member unreachable. */
 	public ReachabilityRule reachability() {
 		return this.values.reachability;
 	}
 
 	/**
-	 * Returns whether a member waits longer before it accuses others if it was paused or
-	 * is slow.
+	 * Returns whether a member that was paused or is slow itself waits longer before it
+	 * reports other members as unreachable.
 	 */
 	public boolean localHealth() {
 		return this.values.localHealth;

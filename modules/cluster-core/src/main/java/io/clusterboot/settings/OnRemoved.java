@@ -6,7 +6,7 @@ package io.clusterboot.settings;
  */
 public enum OnRemoved {
 
-	/** Joins again with a new incarnation, with increasing pauses between attempts. */
+	/** Joins again with a new incarnation, with a growing backoff between attempts. */
 	REJOIN,
 
 	/** Closes the application. */

@@ -9,7 +9,7 @@ import io.clusterboot.QuorumMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a group of members becomes the primary one.
+ * The settings that determine how a group of members becomes the primary group.
  */
 public final class QuorumSettings {
 
@@ -35,12 +35,12 @@ public final class QuorumSettings {
 		this.values = new Builder(from);
 	}
 
-	/** Starts from the defaults. */
+	/** Returns a builder with the defaults. */
 	public static Builder builder() {
 		return new Builder();
 	}
 
-	/** Starts from these settings. */
+	/** Returns a builder with these settings. */
 	public Builder toBuilder() {
 		return new Builder(this.values);
 	}
@@ -55,31 +55,33 @@ public final class QuorumSettings {
 
 	/**
 	 * Returns how long a voter must be silent before its vote expires in a group without
-	 * a majority; null if it never expires.
+	 * a majority; null if the vote never expires.
 	 */
 	public @Nullable Duration expireAfter() {
 		return this.values.expireAfter;
 	}
 
 	/**
-	 * Returns how long a voter must refuse connections before its vote expires, if it
-	 * {@linkplain #expiresAfterCrash() does}.
+	 * Returns how long a voter must refuse connections before its vote expires. The time
+	 * applies only if {@link #expiresAfterCrash()} is true.
 	 */
 	public Duration crashExpireAfter() {
 		return (this.values.crashExpireAfter != null) ? this.values.crashExpireAfter : DEFAULT_CRASH_EXPIRE_AFTER;
 	}
 
 	/**
-	 * Returns whether the vote of a voter that refuses connections expires. It does not
-	 * if votes never expire and {@link #crashExpireAfter()} is not set.
+	 * Returns whether a voter's vote expires when the voter refuses connections. The
+	 * result is false only if {@link #expireAfter()} is null and
+	 * {@link #crashExpireAfter()} was not set.
 	 */
 	public boolean expiresAfterCrash() {
 		return this.values.expireAfter != null || this.values.crashExpireAfter != null;
 	}
 
 	/**
-	 * Returns whether a leader grants singletons and locks although it owes its majority
-	 * to expired votes. A long split then gives them two owners.
+	 * Returns whether a leader grants singletons and locks even if it has a majority only
+	 * because votes have expired. In a long split, a singleton or a lock can then have
+	 * two owners.
 	 */
 	public boolean keysAfterExpiry() {
 		return this.values.keysAfterExpiry;
@@ -87,7 +89,7 @@ public final class QuorumSettings {
 
 	/**
 	 * Returns for how long a cluster of several members without seed nodes keeps its
-	 * leader while the witness is away.
+	 * leader while the witness is unavailable.
 	 */
 	public Duration longLease() {
 		return this.values.longLease;
@@ -154,8 +156,8 @@ public final class QuorumSettings {
 		}
 
 		/**
-		 * From 5 s to 1 d. The default is 30 s, or never if {@link #expireAfter} is
-		 * never.
+		 * From 5 s to 1 d. The default is 30 s. If {@link #expireAfter} is null, however,
+		 * the vote by default never expires.
 		 */
 		public Builder crashExpireAfter(Duration crashExpireAfter) {
 			this.crashExpireAfter = crashExpireAfter;

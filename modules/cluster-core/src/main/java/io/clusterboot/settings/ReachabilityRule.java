@@ -1,11 +1,11 @@
 package io.clusterboot.settings;
 
 /**
- * How the reports of observers become a verdict.
+ * The rule by which observers' reports make a member unreachable.
  */
 public enum ReachabilityRule {
 
-	/** Several observers must report a member as unreachable. */
+	/** Most of a member's observers must report it as unreachable. */
 	VERDICT,
 
 	/** The report of a single observer is enough, as in Akka. */

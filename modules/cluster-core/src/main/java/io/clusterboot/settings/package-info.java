@@ -1,5 +1,6 @@
 /**
- * Settings of a node. Create them with {@link io.clusterboot.settings.ClusterSettings}.
+ * The settings of a member. Create them with
+ * {@link io.clusterboot.settings.ClusterSettings}.
  */
 @NullMarked
 package io.clusterboot.settings;
