@@ -16,41 +16,42 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets gRPC clients call the members of a cluster by role or application. A channel to
  * {@code cluster:///pricing} calls the reachable UP members with the role
- * {@code pricing}, or those of the application of that name, in any letter case. A
- * channel to {@code cluster:///} calls all reachable UP members, including this node. If
- * there are none, it calls those that are WEAKLY_UP. A member that is not ready, leaves
- * or becomes unreachable receives no new calls, but calls in progress continue.
+ * {@code pricing}, or else the members of the application with that name. Names are
+ * compared in any letter case. A channel to {@code cluster:///} calls all reachable UP
+ * members, including this member. If no such member is UP, a channel calls the members
+ * that are WEAKLY_UP. A member that is not ready, is on standby, is leaving or is
+ * unreachable receives no new calls, but calls in progress continue.
  * {@link ClusterRoundRobinProvider} distributes the calls.
  * <p>
  * A member receives calls if its metadata contains the port of its gRPC server under the
- * key {@link #PORT}. Set the port with {@code clusterboot.metadata.grpc-port} or
+ * metadata key {@link #PORT}. Set the port with {@code clusterboot.metadata.grpc-port} or
  * {@link Cluster#putMetadata}. If no member has a port, or if this node is not a member
  * of a cluster, calls fail as UNAVAILABLE. Calls with {@code stub.withWaitForReady()}
  * wait instead. In the first ten seconds after this node has begun to join, all calls
  * wait for the join.
  * <p>
  * After {@link #register()}, the provider serves all channels that the process builds. If
- * several nodes run in one process, the provider that registered first is used. To use
- * another node, set {@link #CLUSTER} with
+ * several members run in one process, the provider that registered first is used. To use
+ * the cluster of another member, set {@link #CLUSTER} with
  * {@link ManagedChannelBuilder#setNameResolverArg} on the channel.
  * <p>
  * The resolver supplies a service config that contains only the load balancing policy.
- * gRPC prefers it to the default service config of the channel. To use your own service
- * config, for example with retries, call
+ * gRPC prefers that config to the channel's default service config. To use your own
+ * service config, for example with retries, call
  * {@link ManagedChannelBuilder#disableServiceConfigLookUp()} and add
  * {@link ClusterRoundRobinProvider#POLICY} to your config.
  * <p>
  * The address of a member's server is the authority of its connections. With TLS, the
- * certificate must therefore contain that host. Safe for use by many threads.
+ * certificate must therefore contain that host. This class is thread-safe.
  * <p>
- * A channel that Spring Boot creates uses the cluster of its own application. It keeps
- * its service config, except with Spring gRPC 1.0. To build a channel yourself in a
- * Spring application, add a parameter of this type to your {@code @Bean} method. Spring
- * then creates the provider first, which registers the scheme. Without Spring, call
- * {@code new ClusterNameResolverProvider(cluster).register()} first.
+ * A channel that Spring Boot creates uses the cluster of its own application. Such a
+ * channel keeps its own service config, except with Spring gRPC 1.0. To build a channel
+ * yourself in a Spring application, add a parameter of this type to your {@code @Bean}
+ * method. Spring then creates and registers the provider before it builds your channel.
+ * Without Spring, call {@code new ClusterNameResolverProvider(cluster).register()} first.
  * <p>
  * The usual way to call another member is an interface with {@code @ClusterExchange},
- * which needs no server of your own. Use this class to keep a gRPC client that you have.
+ * which needs no server of your own. Use this class to keep an existing gRPC client.
  */
 public final class ClusterNameResolverProvider extends NameResolverProvider implements AutoCloseable {
 
@@ -93,7 +94,7 @@ public final class ClusterNameResolverProvider extends NameResolverProvider impl
 	}
 
 	/**
-	 * Creates a resolver for a target of the scheme {@code cluster}.
+	 * Creates a resolver for a target with the scheme {@code cluster}.
 	 * @param target the target
 	 * @param args the arguments of the channel
 	 * @return the resolver; null for another scheme

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Distributes the calls of a channel to {@code cluster:///role} over the members in turn,
  * with a connection to each of them. If the resolver has no address left, the
  * {@code round_robin} policy of gRPC continues with the previous addresses, but this
- * policy fails calls. A member that has left or is unreachable therefore receives no
- * calls, even if it was the last one. gRPC finds this provider automatically.
+ * policy fails the calls instead. A member that has left or is unreachable therefore
+ * receives no calls, even if it was the last one. gRPC finds this provider automatically.
  */
 public final class ClusterRoundRobinProvider extends LoadBalancerProvider {
 

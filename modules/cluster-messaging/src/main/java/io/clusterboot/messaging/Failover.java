@@ -1,21 +1,24 @@
 package io.clusterboot.messaging;
 
 /**
- * When an ask fails early, so that the caller can send it to another member.
+ * Determines when an ask fails before its timeout, so that the caller can send it to
+ * another member.
  */
 public enum Failover {
 
-	/** It does not fail early. */
+	/** The ask does not fail early. */
 	NONE,
 
 	/**
-	 * As long as it is not sent, if a connection is refused or takes too long.
+	 * An ask that has not been sent yet fails if the connection is refused or takes too
+	 * long to open.
 	 */
 	UNTIL_SENT,
 
 	/**
-	 * Also after it was sent, as soon as the member is unreachable. Only for asks that
-	 * two members may handle.
+	 * As with {@link #UNTIL_SENT}. In addition, an ask that has been sent fails as soon
+	 * as the member is unreachable. Use this constant only if it does no harm that two
+	 * members handle the ask.
 	 */
 	ALWAYS
 

@@ -8,7 +8,8 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Printable;
 
 /**
- * The handler of an ask threw an exception. Its stack trace is in the log of the member.
+ * Thrown when the handler of an ask has thrown an exception. The stack trace of that
+ * exception is in the log of the member that ran the handler.
  */
 public final class HandlerFailedException extends ClusterException {
 
@@ -27,9 +28,9 @@ public final class HandlerFailedException extends ClusterException {
 	/**
 	 * Creates the exception.
 	 * @param member the member that handled the ask
-	 * @param handler the name of its handler
+	 * @param handler the name of the handler
 	 * @param failureType the simple class name of the exception that the handler threw
-	 * @param failureMessage its message
+	 * @param failureMessage the message of that exception
 	 */
 	public HandlerFailedException(NodeId member, String handler, String failureType, String failureMessage) {
 		this(member, handler, failureType, failureMessage, List.of());
@@ -38,10 +39,11 @@ public final class HandlerFailedException extends ClusterException {
 	/**
 	 * Creates the exception for a failure whose superclasses are known.
 	 * @param member the member that handled the ask
-	 * @param handler the name of its handler
+	 * @param handler the name of the handler
 	 * @param failureType the simple class name of the exception that the handler threw
-	 * @param failureMessage its message
-	 * @param failureSuperclasses the simple names of its superclasses, the closest first
+	 * @param failureMessage the message of that exception
+	 * @param failureSuperclasses the simple names of that exception's superclasses, the
+	 * closest first
 	 */
 	public HandlerFailedException(NodeId member, String handler, String failureType, String failureMessage,
 			List<String> failureSuperclasses) {
@@ -49,13 +51,14 @@ public final class HandlerFailedException extends ClusterException {
 	}
 
 	/**
-	 * Creates the exception for a failure of a service or an entity.
+	 * Creates the exception for the failure of an exchange method or an entity.
 	 * @param member the member that handled the ask
-	 * @param handler the name of its handler
+	 * @param handler the name of the handler
 	 * @param failureType the simple class name of the exception that the handler threw
-	 * @param failureMessage its message
-	 * @param failureSuperclasses the simple names of its superclasses, the closest first
-	 * @param failureDetails what a client needs to recreate it
+	 * @param failureMessage the message of that exception
+	 * @param failureSuperclasses the simple names of that exception's superclasses, the
+	 * closest first
+	 * @param failureDetails what a client needs to recreate that exception
 	 */
 	public HandlerFailedException(NodeId member, String handler, String failureType, String failureMessage,
 			List<String> failureSuperclasses, Map<String, String> failureDetails) {
@@ -71,7 +74,7 @@ public final class HandlerFailedException extends ClusterException {
 
 	/**
 	 * Returns the member that handled the ask.
-	 * @return its id
+	 * @return the member's id
 	 */
 	public NodeId member() {
 		return this.member;
@@ -79,7 +82,7 @@ public final class HandlerFailedException extends ClusterException {
 
 	/**
 	 * Returns the handler that failed.
-	 * @return its name
+	 * @return the handler's name
 	 */
 	public String handler() {
 		return this.handler;
@@ -104,16 +107,17 @@ public final class HandlerFailedException extends ClusterException {
 
 	/**
 	 * Returns the message of the exception that the handler threw.
-	 * @return the message, {@code "null"} if there was none. It is cut after 1,024
-	 * characters, or 8,192 for an entity
+	 * @return the message, {@code "null"} if there was none. The message is truncated
+	 * after 1,024 characters, or 8,192 for an entity
 	 */
 	public String failureMessage() {
 		return this.failureMessage;
 	}
 
 	/**
-	 * Returns what the client of a service or an entity needs to recreate a declared
-	 * exception. The entries are not part of the API, and may change with each version.
+	 * Returns what the client of an exchange interface or an entity needs to recreate a
+	 * declared exception. The entries are not part of the API, and may change with each
+	 * version.
 	 * @return the details; empty if the handler has sent none
 	 */
 	public Map<String, String> failureDetails() {

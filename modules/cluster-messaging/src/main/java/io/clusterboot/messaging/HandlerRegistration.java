@@ -10,13 +10,13 @@ import java.util.TreeMap;
  * <p>
  * A Spring application usually declares a handler with {@code @ClusterListener} instead.
  *
- * @param name the name, the same on all members that have it: 1 to 255 characters. Names
- * that begin with {@code clusterboot.} are reserved
- * @param types the types of payload that it accepts, by their names on the wire
+ * @param name the name, the same on all members that have the handler: 1 to 255
+ * characters. Names that begin with {@code clusterboot.} are reserved
+ * @param types the payload types that the handler accepts, by their names on the wire
  * @param concurrency how many messages are handled at the same time; with 1, messages are
  * handled in the order of their arrival
- * @param onEventLoop whether it runs on the event-loop thread, which is the fastest way.
- * Only for code that never blocks and takes a few microseconds
+ * @param onEventLoop whether the handler runs on the event-loop thread, which is fastest.
+ * Use this only for code that never blocks and takes a few microseconds
  * @param handler handles the messages
  */
 public record HandlerRegistration(String name, Map<String, Type> types, int concurrency, boolean onEventLoop,
@@ -43,7 +43,7 @@ public record HandlerRegistration(String name, Map<String, Type> types, int conc
 	 * Creates the registration of a handler that handles one message at a time.
 	 * @param name the name that senders use
 	 * @param handler handles the messages
-	 * @param types the types of payload that it accepts, at least one
+	 * @param types the payload types that the handler accepts, at least one
 	 * @return the registration
 	 * @throws IllegalArgumentException if two types have the same name on the wire
 	 */

@@ -9,7 +9,7 @@ import io.clusterboot.NodeId;
  *
  * @param payload the decoded payload, of one of the types that the handler accepts
  * @param type the name of the payload's type on the wire
- * @param sender the member that sent it
+ * @param sender the member that sent the message
  * @param handler the name of the handler
  * @param headers the headers of the message
  */

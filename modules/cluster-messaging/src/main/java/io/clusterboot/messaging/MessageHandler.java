@@ -3,7 +3,8 @@ package io.clusterboot.messaging;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles messages. A {@link HandlerRegistration} gives it a name that senders use.
+ * Handles messages. A {@link HandlerRegistration} gives the handler a name that senders
+ * use.
  */
 @FunctionalInterface
 public interface MessageHandler {
@@ -11,9 +12,10 @@ public interface MessageHandler {
 	/**
 	 * Handles a message.
 	 * @param message the message
-	 * @return the answer, a {@link java.util.concurrent.CompletionStage} of it, or null
-	 * for an empty one; ignored if the sender expects none
-	 * @throws Exception reported to the sender of an ask
+	 * @return the answer, a {@link java.util.concurrent.CompletionStage} of the answer,
+	 * or null for an empty answer; ignored if the sender expects no answer
+	 * @throws Exception if handling fails; the sender of an ask then gets a
+	 * {@link HandlerFailedException}
 	 */
 	@Nullable Object handle(IncomingMessage message) throws Exception;
 

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Sets the name of a payload's type on the wire, which by default is the simple name of
- * the class. A name must mean the same type on all nodes, and be unique among the types
+ * the class. A name must mean the same type on all members, and be unique among the types
  * that a handler accepts.
  */
 @Documented

@@ -7,8 +7,9 @@ import io.clusterboot.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes all messages that this node sends and handles, for traces and timings. Threads
- * of senders and handlers call it at the same time, so it must be quick.
+ * Observes all messages that this member sends and handles, for traces and timings,
+ * except for the internal messages of Cluster Boot. The threads of senders and handlers
+ * call the observer concurrently, so its methods must be thread-safe and quick.
  */
 public interface MessageObserver {
 
@@ -23,27 +24,30 @@ public interface MessageObserver {
 	 * Passes a message to its handler.
 	 * @param message the message
 	 * @param handler the handler, which must be called once and by the current thread
-	 * @return the result of the handler, or a stage that completes like the one that the
-	 * handler returned. A listener with a generic return type has a {@link TypedPayload}
-	 * as its result
+	 * @return the handler's result. If that result is a stage, you can return another
+	 * stage that completes in the same way. The result of a listener with a generic
+	 * return type is a {@link TypedPayload}
 	 * @throws Exception what the handler threw
 	 */
 	@Nullable Object handling(IncomingMessage message, MessageHandler handler) throws Exception;
 
 	/**
-	 * Returns the trace of the current thread. A message that is sent later or again
-	 * continues the trace of its sender, and the log line of a failure that of its
-	 * handler.
+	 * Returns the trace of the current thread. A message that is sent later or resent
+	 * continues its sender's trace. The log line of a failure continues the trace of the
+	 * handler that failed.
 	 * @return the trace; by default {@link Trace#NONE}
 	 */
 	default Trace currentTrace() {
 		return Trace.NONE;
 	}
 
-	/** The trace of a thread, which any thread can continue, also after it has ended. */
+	/**
+	 * A trace that was captured on one thread. Any thread can continue the trace, even
+	 * after the trace has ended.
+	 */
 	interface Trace {
 
-		/** Runs work as it is. */
+		/** Runs work without entering a trace. */
 		Trace NONE = Supplier::get;
 
 		/**
@@ -72,14 +76,14 @@ public interface MessageObserver {
 
 		/**
 		 * Returns the headers to send.
-		 * @return the headers of the message and those that were added
+		 * @return the headers of the message and the headers that the observer has added
 		 */
 		Map<String, String> headers();
 
 		/**
 		 * Called once, when the message was accepted for sending or the ask was answered,
-		 * or when that failed.
-		 * @param failure the reason of the failure; null for success
+		 * or when the sending or the ask failed.
+		 * @param failure the failure; null for success
 		 */
 		void ended(@Nullable RuntimeException failure);
 
@@ -88,8 +92,8 @@ public interface MessageObserver {
 	/**
 	 * A message that is about to be sent.
 	 *
-	 * @param to the member
-	 * @param handler the name of the handler there
+	 * @param to the receiving member
+	 * @param handler the name of the handler on that member
 	 * @param type the name of the payload's type on the wire
 	 * @param ask whether the sender expects an answer
 	 * @param headers the headers of the message

@@ -37,7 +37,7 @@ public final class MessagingSettings {
 	}
 
 	/**
-	 * Starts from the defaults.
+	 * Returns a builder with the defaults.
 	 * @return a builder
 	 */
 	public static Builder builder() {
@@ -45,7 +45,7 @@ public final class MessagingSettings {
 	}
 
 	/**
-	 * Starts from these settings.
+	 * Returns a builder with these settings.
 	 * @return a builder
 	 */
 	public Builder toBuilder() {
@@ -53,7 +53,7 @@ public final class MessagingSettings {
 	}
 
 	/**
-	 * Returns the largest payload of a message.
+	 * Returns the maximum size of a message's payload.
 	 */
 	public int maxPayloadBytes() {
 		return this.values.maxPayloadBytes;
@@ -61,30 +61,29 @@ public final class MessagingSettings {
 
 	/**
 	 * Returns the maximum size of the messages that wait to be sent to one handler of a
-	 * member, and of the answers to a member.
+	 * member. The same limit applies to the answers that wait to be sent to a member.
 	 */
 	public int queueBytes() {
 		return this.values.queueBytes;
 	}
 
 	/**
-	 * Returns the size of the messages from a member that may wait for one handler.
-	 * Further ones wait at the member.
+	 * Returns the maximum size of the messages from one sender that may wait on this
+	 * member for one handler. Further messages wait on the sender.
 	 */
 	public int windowBytes() {
 		return this.values.windowBytes;
 	}
 
 	/**
-	 * Returns the maximum number of asks to one handler of a member that wait for an
-	 * answer.
+	 * Returns the maximum number of unanswered asks to one handler of a member.
 	 */
 	public int maxOutstandingAsks() {
 		return this.values.maxOutstandingAsks;
 	}
 
 	/**
-	 * Returns the timeout of an ask without a timeout of its own.
+	 * Returns the default timeout of an ask.
 	 */
 	public Duration askTimeout() {
 		return this.values.askTimeout;
@@ -157,7 +156,7 @@ public final class MessagingSettings {
 		}
 
 		/**
-		 * Sets the largest payload of a message.
+		 * Sets the maximum size of a message's payload.
 		 * @param maxPayloadBytes the size, from 1 KiB to 64 MiB
 		 * @return this builder
 		 */
@@ -168,7 +167,7 @@ public final class MessagingSettings {
 
 		/**
 		 * Sets the maximum size of the messages that wait to be sent to one handler of a
-		 * member, and of the answers to a member.
+		 * member. The same limit applies to the answers that wait to be sent to a member.
 		 * @param queueBytes the size, from {@code maxPayloadBytes} to 1 GiB
 		 * @return this builder
 		 */
@@ -178,8 +177,8 @@ public final class MessagingSettings {
 		}
 
 		/**
-		 * Sets the size of the messages from a member that may wait for one handler.
-		 * Further ones wait at the member.
+		 * Sets the maximum size of the messages from one sender that may wait on this
+		 * member for one handler. Further messages wait on the sender.
 		 * @param windowBytes the size, from 64 KiB to 1 GiB
 		 * @return this builder
 		 */
@@ -189,8 +188,7 @@ public final class MessagingSettings {
 		}
 
 		/**
-		 * Sets the maximum number of asks to one handler of a member that wait for an
-		 * answer.
+		 * Sets the maximum number of unanswered asks to one handler of a member.
 		 * @param maxOutstandingAsks the number, from 1 to 1,000,000
 		 * @return this builder
 		 */
@@ -200,7 +198,7 @@ public final class MessagingSettings {
 		}
 
 		/**
-		 * Sets the timeout of an ask without a timeout of its own.
+		 * Sets the default timeout of an ask.
 		 * @param askTimeout the timeout, from 1 ms to 1 h
 		 * @return this builder
 		 */
@@ -250,10 +248,14 @@ public final class MessagingSettings {
 	/** What a sender does if its queue to a member is full. */
 	public enum WhenFull {
 
-		/** It fails immediately. */
+		/** The message fails immediately with the reason {@code QUEUE_FULL}. */
 		FAIL,
 
-		/** It waits for room, up to the timeout of an ask. */
+		/**
+		 * The sending thread waits for room, up to
+		 * {@link MessagingSettings#askTimeout()}. The cluster's event-loop thread never
+		 * waits.
+		 */
 		BLOCK
 
 	}

@@ -4,7 +4,8 @@ import io.clusterboot.ClusterException;
 import io.clusterboot.internal.logging.Printable;
 
 /**
- * A message was not handled, or it is unknown whether it was; see {@link #reason}.
+ * Thrown when a message was not handled, or when its outcome is unknown to the sender.
+ * See {@link #reason} and {@link #mayBeHandled}.
  */
 public final class UndeliveredException extends ClusterException {
 
@@ -14,7 +15,7 @@ public final class UndeliveredException extends ClusterException {
 
 	/**
 	 * Creates the exception.
-	 * @param reason why
+	 * @param reason why the message was not delivered
 	 * @param message the reason as text, and what to do
 	 */
 	public UndeliveredException(Reason reason, String message) {
@@ -24,7 +25,7 @@ public final class UndeliveredException extends ClusterException {
 	/**
 	 * Creates an exception with an explicit value for {@link #mayBeHandled()} in place of
 	 * the default of its reason.
-	 * @param reason why
+	 * @param reason why the message was not delivered
 	 * @param message the reason as text, and what to do
 	 * @param mayBeHandled whether the receiver may still have handled the message
 	 */
@@ -44,8 +45,9 @@ public final class UndeliveredException extends ClusterException {
 
 	/**
 	 * Returns whether the receiver may still have handled the message.
-	 * @return false if it certainly did not: sending the message again, or to another
-	 * member, cannot have it handled twice
+	 * @return false if the receiver has certainly not handled the message. You can then
+	 * send the message again, or to another member, without the risk that it is handled
+	 * twice
 	 */
 	public boolean mayBeHandled() {
 		return this.mayBeHandled;
@@ -64,8 +66,8 @@ public final class UndeliveredException extends ClusterException {
 		PAYLOAD_TOO_LARGE,
 
 		/**
-		 * The sender could not convert the payload to bytes, so it was not handled. Send
-		 * a type that a {@link MessageCodec} supports.
+		 * The sender could not convert the payload to bytes, so the message was not
+		 * handled. Send a type that a {@link MessageCodec} supports.
 		 */
 		NOT_ENCODABLE,
 
@@ -75,7 +77,7 @@ public final class UndeliveredException extends ClusterException {
 		 */
 		NO_SUCH_MEMBER,
 
-		/** No member that could handle it appeared in time. */
+		/** No member that could handle the message appeared in time. */
 		NO_ROUTEE,
 
 		/** The member was removed; the message may have been handled before. */
@@ -91,9 +93,9 @@ public final class UndeliveredException extends ClusterException {
 		TIMEOUT,
 
 		/**
-		 * The message was handled, but its answer is too large, cannot be encoded, or
-		 * finds half of the heap full of unsent answers. Return a smaller answer, of a
-		 * type that can be sent.
+		 * The message was handled, but its answer is too large or cannot be encoded, or
+		 * unsent answers already fill half of the receiver's heap. Return a smaller
+		 * answer, of a type that can be sent.
 		 */
 		ANSWER_LOST,
 
@@ -101,29 +103,31 @@ public final class UndeliveredException extends ClusterException {
 		NO_HANDLER,
 
 		/**
-		 * The payload or the answer has another class name than expected. The message was
-		 * handled only if it is the answer. Give both classes the same simple name or
+		 * The payload or the answer has a different class name than expected. If the
+		 * fault is in the payload, the message was not handled. If the fault is in the
+		 * answer, the message was handled. Give both classes the same simple name or
 		 * {@link MessageName}.
 		 */
 		UNKNOWN_TYPE,
 
 		/**
-		 * The payload or the answer arrived, but could not be read. The message was
-		 * handled only if it is the answer. Check that the classes of both members fit
-		 * each other, and that their JSON settings agree.
+		 * The payload or the answer arrived, but could not be read. If the fault is in
+		 * the payload, the message was not handled. If the fault is in the answer, the
+		 * message was handled. Check that the classes of both members are compatible, and
+		 * that their JSON settings agree.
 		 */
 		MALFORMED,
 
 		/**
-		 * This node is in no cluster, or is shutting down. An ask that had been sent may
-		 * have been handled. Send only after the node has joined, and before it shuts
-		 * down.
+		 * This node is not a member of a cluster, or this member is shutting down. An ask
+		 * that had been sent may have been handled. Send only between the join and the
+		 * shutdown.
 		 */
 		STOPPED;
 
 		/**
 		 * Returns whether the receiver may still have handled the message.
-		 * @return true if sending it again could have it handled twice
+		 * @return true if the message could be handled twice if you send it again
 		 */
 		public boolean mayBeHandled() {
 			return this == MEMBER_GONE || this == CONNECTION_LOST || this == TIMEOUT || this == ANSWER_LOST

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The answers of several members to one request. An unreachable member is not asked, and
  * is among the failures with the reason {@code NOT_CONNECTED}.
  *
- * @param answers the answers by member, null for an empty one
+ * @param answers the answers by member, with null for an empty answer
  * @param failures why the other members did not answer:
  * {@link io.clusterboot.messaging.UndeliveredException} or
  * {@link io.clusterboot.messaging.HandlerFailedException}

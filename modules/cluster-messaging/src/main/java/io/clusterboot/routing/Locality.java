@@ -5,13 +5,13 @@ package io.clusterboot.routing;
  */
 public enum Locality {
 
-	/** At this node and at others. */
+	/** On this member and on other members. */
 	ANY,
 
-	/** At this node only. */
+	/** On this member only. */
 	LOCAL,
 
-	/** At other nodes only. */
+	/** On other members only. */
 	REMOTE
 
 }

@@ -3,10 +3,10 @@ package io.clusterboot.routing;
 import io.clusterboot.InvalidSettingException;
 
 /**
- * The number of workers of a pool. It must be the same on all members, including those
- * that only send.
+ * The number of workers in a pool. These settings must be the same on all members,
+ * including those that only send.
  *
- * @param maxPerNode the maximum number of workers at one member: 1 to 1000
+ * @param maxPerNode the maximum number of workers on one member: 1 to 1000
  * @param maxTotal the maximum number of workers in the cluster: 1 to 1000
  */
 public record PoolSettings(int maxPerNode, int maxTotal) {

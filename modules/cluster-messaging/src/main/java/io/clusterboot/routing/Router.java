@@ -24,19 +24,20 @@ import io.clusterboot.messaging.UndeliveredException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages to the members with a role, according to a {@link RoutingStrategy}. The
- * messages go to a handler on those of these members that have it (a group), or to
- * workers that the members start (a {@link WorkerPool}). The routees are the reachable UP
- * members of the latest snapshot, or the WEAKLY_UP ones if there are none. A member that
- * leaves or becomes unreachable receives no further messages. One on
+ * Sends messages to the members with a role, according to a {@link RoutingStrategy}. A
+ * router sends either to a handler on the members that have it (a group), or to workers
+ * that the members start (a {@link WorkerPool}). The routees are the reachable UP members
+ * of the latest snapshot, or the WEAKLY_UP members if no UP member is reachable. A member
+ * that leaves or becomes unreachable receives no further messages. A member on
  * {@linkplain Member#isStandby() standby} receives only broadcasts and local messages.
  * <p>
- * The messages of one thread to one routee arrive in order, including those that waited
- * for the first routee. Only an ask that is repeated may be overtaken. Safe for use by
- * many threads.
+ * The messages that one thread sends to one routee arrive in order, including messages
+ * that waited for the first routee. However, if a routee fails, as when its member is
+ * killed, the router can resend a message or an ask to another routee. Later messages may
+ * overtake the resent one. A router is thread-safe.
  * <p>
- * This is the API for a node without Spring. A Spring application usually calls other
- * members through an interface with {@code @ClusterExchange}, or injects a
+ * This is the API for an application without Spring. A Spring application usually calls
+ * other members through an interface with {@code @ClusterExchange}, or injects a
  * {@code ClusterRouter}.
  */
 public final class Router implements AutoCloseable {
@@ -72,7 +73,7 @@ public final class Router implements AutoCloseable {
 	/**
 	 * Creates a router.
 	 * @param cluster the cluster of the routees
-	 * @param sender sends the messages, usually the messenger of this node
+	 * @param sender sends the messages, usually this member's messenger
 	 * @param settings the settings
 	 * @param executor sends the messages that waited for a routee; its tasks may block if
 	 * the sender waits for room in a queue
@@ -120,10 +121,11 @@ public final class Router implements AutoCloseable {
 	 * @param payload the payload; must not be changed afterwards
 	 * @param headers the headers of the message
 	 * @param key the routing key, required by {@link RoutingStrategy#CONSISTENT_HASH}
-	 * @return completes when the message is accepted for sending; fails with
-	 * {@link UndeliveredException}. A broadcast is sent to all routees that can be
-	 * reached before it fails
-	 * @throws IllegalArgumentException if the strategy needs a key and there is none
+	 * @return a future that completes when the message is accepted for sending, or fails
+	 * with {@link UndeliveredException}. Even if a broadcast fails, it is first sent to
+	 * all routees that can be reached
+	 * @throws IllegalArgumentException if the strategy needs a routing key and there is
+	 * none
 	 */
 	public CompletableFuture<Void> tell(Object payload, Map<String, String> headers, @Nullable Object key) {
 		checkKey(key);
@@ -131,15 +133,18 @@ public final class Router implements AutoCloseable {
 	}
 
 	/**
-	 * Sends a request. If there is no routee, the request waits for the first one, like a
-	 * message. If the routee is lost and certainly did not handle the request, another
-	 * routee is asked. If the routee may have handled it, another one is asked only if
-	 * the request is idempotent, up to {@link RouterSettings#retries()} times.
+	 * Sends a request. If there is no routee, the request waits for the first routee, as
+	 * with {@link #tell}. If the routee is lost and certainly did not handle the request,
+	 * another routee is asked. If the lost routee may have handled the request, another
+	 * routee is asked only if the request is idempotent, up to
+	 * {@link RouterSettings#retries()} times.
 	 * @param request the request
 	 * @param <T> the type of the answer
-	 * @return the answer, null if it is empty; fails with {@link UndeliveredException} or
+	 * @return a future that completes with the answer, or with null if the answer is
+	 * empty. The future may fail with {@link UndeliveredException} or
 	 * {@link io.clusterboot.messaging.HandlerFailedException}
-	 * @throws IllegalArgumentException if the strategy needs a key and there is none
+	 * @throws IllegalArgumentException if the strategy needs a routing key and there is
+	 * none
 	 */
 	public <T> CompletableFuture<@Nullable T> ask(AskRequest<T> request) {
 		checkKey(request.key());
@@ -148,12 +153,13 @@ public final class Router implements AutoCloseable {
 
 	/**
 	 * Asks all routees, regardless of the strategy, and waits for each of them. If there
-	 * is no routee, the request waits for the first one, like a message. A routee that is
-	 * lost is not asked again.
+	 * is no routee, the request waits for the first routee, as with {@link #tell}. A
+	 * routee that is lost is not asked again.
 	 * @param request the request
 	 * @param <T> the type of an answer
-	 * @return the answers and failures of all routees, even if all of them failed; fails
-	 * with {@link UndeliveredException} if there is no routee
+	 * @return a future that completes with the answers and failures of all routees, even
+	 * if all of them failed. The future fails with {@link UndeliveredException} if there
+	 * is no routee
 	 * @throws IllegalStateException if the routees are the workers of a pool
 	 */
 	public <T> CompletableFuture<GatheredAnswers<T>> gather(AskRequest<T> request) {
@@ -240,9 +246,9 @@ public final class Router implements AutoCloseable {
 	}
 
 	/**
-	 * Stops sending. Messages that wait for a routee fail, unless there is one whose
-	 * handlers are about to be known. Asks that were already sent still receive their
-	 * answers.
+	 * Stops sending. Messages that wait for a routee fail. However, if this member is
+	 * about to learn which handlers a routee has, the messages first wait for that. Asks
+	 * that were already sent still receive their answers.
 	 */
 	@Override
 	public void close() {
@@ -264,9 +270,9 @@ public final class Router implements AutoCloseable {
 	 * @param headers the headers of the message
 	 * @param key the routing key, required by {@link RoutingStrategy#CONSISTENT_HASH}
 	 * @param reply the type of the answer
-	 * @param timeout how long to wait for it, all attempts included
+	 * @param timeout how long to wait for the answer, all attempts included
 	 * @param idempotent whether it does no harm to handle the request twice
-	 * @param <T> the same type
+	 * @param <T> the type of the answer
 	 */
 	public record AskRequest<T>(Object payload, Map<String, String> headers, @Nullable Object key, Type reply,
 			Duration timeout, boolean idempotent) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a router. All routers that send to the same pool need the same
  * settings, and so do routers on several members that must choose the same routee for the
- * same key.
+ * same routing key.
  */
 public final class RouterSettings {
 
@@ -36,10 +36,10 @@ public final class RouterSettings {
 	}
 
 	/**
-	 * Starts from the defaults.
+	 * Returns a builder with the defaults.
 	 * @param name the name in error messages and meters
-	 * @param strategy how it chooses routees
-	 * @param handler the name of the handler on its routees
+	 * @param strategy how the router chooses routees
+	 * @param handler the name of the handler on the routees
 	 * @return a builder
 	 */
 	public static Builder builder(String name, RoutingStrategy strategy, String handler) {
@@ -47,7 +47,7 @@ public final class RouterSettings {
 	}
 
 	/**
-	 * Starts from these settings.
+	 * Returns a builder with these settings.
 	 * @return a builder
 	 */
 	public Builder toBuilder() {
@@ -83,7 +83,7 @@ public final class RouterSettings {
 	}
 
 	/**
-	 * Returns whether routees may be at this node, at other nodes or at both.
+	 * Returns whether routees may be on this member, on other members or on both.
 	 */
 	public Locality locality() {
 		return this.values.locality;
@@ -105,7 +105,8 @@ public final class RouterSettings {
 	}
 
 	/**
-	 * Returns how long a routee that was unreachable gets less than its full share.
+	 * Returns how long a routee that was unreachable gets less than its full share of the
+	 * messages after it is reachable again.
 	 */
 	public Duration slowStart() {
 		return this.values.slowStart;
@@ -120,16 +121,16 @@ public final class RouterSettings {
 	}
 
 	/**
-	 * Returns how often an ask that may be repeated is sent to another routee when the
-	 * first one is lost.
+	 * Returns how many times an idempotent ask is retried on another routee after its
+	 * routee is lost.
 	 */
 	public int retries() {
 		return this.values.retries;
 	}
 
 	/**
-	 * Returns the settings of the pool if the members start workers; null if each of them
-	 * has the handler.
+	 * Returns the settings of the pool if the members start workers; null if the router
+	 * sends to a handler on each member instead.
 	 */
 	public @Nullable PoolSettings pool() {
 		return this.values.pool;
@@ -213,7 +214,7 @@ public final class RouterSettings {
 		}
 
 		/**
-		 * Sets whether routees may be at this node, at other nodes or at both.
+		 * Sets whether routees may be on this member, on other members or on both.
 		 * @param locality where the routees may be
 		 * @return this builder
 		 */
@@ -244,7 +245,8 @@ public final class RouterSettings {
 		}
 
 		/**
-		 * Sets how long a routee that was unreachable gets less than its full share.
+		 * Sets how long a routee that was unreachable gets less than its full share of
+		 * the messages after it is reachable again.
 		 * @param slowStart the time, from 0 to 10 min
 		 * @return this builder
 		 */
@@ -265,8 +267,8 @@ public final class RouterSettings {
 		}
 
 		/**
-		 * Sets how often an ask that may be repeated is sent to another routee when the
-		 * first one is lost.
+		 * Sets how many times an idempotent ask is retried on another routee after its
+		 * routee is lost.
 		 * @param retries the number, from 0 to 10. An ask that was certainly not handled
 		 * is always sent to another routee
 		 * @return this builder
@@ -277,8 +279,8 @@ public final class RouterSettings {
 		}
 
 		/**
-		 * Sets the settings of the pool if the members start workers; null if each of
-		 * them has the handler.
+		 * Sets the settings of the pool if the members start workers; null if the router
+		 * sends to a handler on each member instead.
 		 * @param pool the settings of the pool; null for none
 		 * @return this builder
 		 */

@@ -22,20 +22,21 @@ import io.clusterboot.internal.offers.Offers;
 import io.clusterboot.messaging.HandlerRegistration;
 
 /**
- * The workers of a pool at this member. Each member with the role and the pool derives
+ * The workers of a pool on this member. Each member with the role and the pool derives
  * from its own snapshot which workers it runs, without a coordinator. Workers are spread
  * evenly, and when a member is removed, the other members start its workers. A
- * {@link Router} with the same settings sends to them, from any member.
+ * {@link Router} with the same settings sends to the workers, from any member.
  * <p>
  * Members see changes of the membership at slightly different times. Therefore, a worker
  * that moves to another member keeps running for a while to handle messages that were
  * already sent to it. A worker also starts with its first message, because the sender may
  * know the assignment earlier than this member. For a short time, two members may run the
- * same worker: it is not a singleton.
+ * same worker, so a worker is not a singleton.
  * <p>
  * A Spring application usually calls other members through an interface with
  * {@code @ClusterExchange}, and needs a pool only to limit how much of some work the
- * whole cluster does at once. It creates a pool with {@code ClusterRouterFactory}.
+ * whole cluster does at once. Such an application creates a pool with
+ * {@code ClusterRouterFactory}.
  */
 public final class WorkerPool implements AutoCloseable {
 
@@ -70,17 +71,17 @@ public final class WorkerPool implements AutoCloseable {
 	private volatile boolean closed;
 
 	/**
-	 * Creates the workers of this member. Call it before the member joins, or the first
-	 * messages may find no handler.
-	 * @param cluster its membership
+	 * Creates the workers of this member. Call this constructor before the member joins,
+	 * or the first messages may find no handler.
+	 * @param cluster the cluster of this member
 	 * @param registry registers a handler and returns an action that removes it, such as
 	 * {@code messenger::handle}
 	 * @param settings the settings of the routers that send to the pool; must have a pool
 	 * @param factory creates the workers
 	 * @param executor starts and stops the workers
-	 * @param types the types of payload that they accept, at least one
-	 * @throws IllegalArgumentException if the settings are those of a group, or the
-	 * registry has a handler of the same name
+	 * @param types the payload types that the workers accept, at least one
+	 * @throws IllegalArgumentException if the settings have no pool, or if the registry
+	 * has a handler of the same name
 	 */
 	public WorkerPool(Cluster cluster, Function<? super HandlerRegistration, ? extends Runnable> registry,
 			RouterSettings settings, WorkerFactory factory, Executor executor, Type... types) {
@@ -173,7 +174,7 @@ public final class WorkerPool implements AutoCloseable {
 
 	/**
 	 * Stops accepting messages, and closes each worker after its current message. Waiting
-	 * messages fail. A node leaves the cluster before it closes its pools, so other
+	 * messages fail. A member leaves the cluster before it closes its pools, so other
 	 * members already run its workers.
 	 */
 	@Override

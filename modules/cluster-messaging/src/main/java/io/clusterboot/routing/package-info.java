@@ -1,16 +1,16 @@
 /**
  * Routers send messages to one or all of the members with a role, and follow the
- * membership. A message waits for the first routee, and goes to another one if its routee
- * is lost.
+ * membership. A message waits for the first routee, and goes to another routee if its
+ * routee is lost.
  * <p>
- * Start with {@code Router} and its {@code RouterSettings}. Internally, it derives the
- * {@code Routees} from the members, and a {@code RouteeSelector} picks one. A {@code
- * RoutedAsk} or a {@code GatheringAsk} follows a request to its end, and the {@code
- * WaitingRoom} holds what has no routee yet. A {@code WorkerPool} runs the workers that
- * the {@code Assignment} gives to this member.
+ * Start with {@code Router} and its {@code RouterSettings}. Internally, a router derives
+ * the {@code Routees} from the members, and a {@code RouteeSelector} picks one. A
+ * {@code RoutedAsk} or a {@code GatheringAsk} follows a request to its end, and the
+ * {@code WaitingRoom} holds the messages that have no routee yet. A {@code WorkerPool}
+ * runs the workers that the {@code Assignment} gives to this member.
  * <p>
- * To add a strategy, add a constant to {@code RoutingStrategy} and a function to {@code
- * RouteeSelector}.
+ * To add a strategy, add a constant to {@code RoutingStrategy} and a function to
+ * {@code RouteeSelector}.
  */
 @NullMarked
 package io.clusterboot.routing;

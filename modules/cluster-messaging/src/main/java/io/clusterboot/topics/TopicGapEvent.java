@@ -7,8 +7,8 @@ import io.clusterboot.NodeId;
  * publisher crashed, or because the subscriber was too slow.
  *
  * @param topic the name of the topic
- * @param publisher the member whose messages may be missing. If that is not known, as
- * after a rejoin, it is any member, or this node
+ * @param publisher the member whose messages may be missing. If the publisher is unknown,
+ * as after a rejoin, the value is an arbitrary member, possibly this member
  */
 public record TopicGapEvent(String topic, NodeId publisher) {
 }

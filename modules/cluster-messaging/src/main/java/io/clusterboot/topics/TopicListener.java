@@ -16,8 +16,8 @@ public interface TopicListener<T> {
 
 	/**
 	 * Called if messages may have been lost, before later messages of the same publisher.
-	 * Read again from its source whatever you derive from the messages. By default, the
-	 * gap is only logged.
+	 * If you derive state from the messages, reload that state from its source. By
+	 * default, the gap is only logged.
 	 * @param gap the topic and the publisher
 	 */
 	default void onGap(TopicGapEvent gap) {

@@ -8,13 +8,13 @@ import java.util.concurrent.CompletableFuture;
 public interface TopicSubscription extends AutoCloseable {
 
 	/**
-	 * Returns the time from which no message is lost without a notification. A Spring
-	 * application waits up to 5 s for its subscriptions before it reports that it is
-	 * ready.
-	 * @return completes when this node is a member, and all reachable members that use
-	 * topics have confirmed the subscription. Fails if the subscription is closed before.
-	 * A stage that is not asynchronous may run like a listener, and then delays the
-	 * messages of this topic
+	 * Returns a future that completes when the subscription is ready. From then on, the
+	 * listener is notified of a gap whenever a message is lost. A Spring application
+	 * waits up to 5 s for its subscriptions before it reports that it is ready.
+	 * @return a future that completes when this node is a member, and all reachable
+	 * members that use topics have confirmed the subscription. The future fails if the
+	 * subscription is closed first. A stage that you add without {@code Async} may run on
+	 * the listeners' thread, and then delays this topic's messages
 	 */
 	CompletableFuture<Void> ready();
 
