@@ -5,13 +5,13 @@ import java.time.Instant;
 import io.clusterboot.NodeAddress;
 
 /**
- * A key and its owner.
+ * A singleton or a lock, and its owner.
  *
- * @param key the key
- * @param lock whether it is a lock of {@link ClusterLocks}
- * @param owner the address of the member that owns it
+ * @param key the name of the singleton or lock
+ * @param lock whether the name is that of a lock from {@link ClusterLocks}
+ * @param owner the address of the owner
  * @param token the fencing token
- * @param since since when the member has owned it
+ * @param since the time at which the member became the owner
  */
 public record OwnedKey(String key, boolean lock, NodeAddress owner, long token, Instant since) {
 }

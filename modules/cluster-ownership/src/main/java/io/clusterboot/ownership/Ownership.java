@@ -7,9 +7,10 @@ import io.clusterboot.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets one member of the cluster do something at a time. Members claim a key, and the
- * leader gives the key to one of them. If this member leaves, crashes or can no longer be
- * reached, another member owns the key next. Only the primary group has owners.
+ * Lets one member of the cluster at a time do some work. Members claim the work's name,
+ * and the leader makes one of them the owner. If the owner leaves, crashes or can no
+ * longer be reached, another member that has claimed the name becomes the owner. Only the
+ * primary group has owners.
  * <p>
  * In a Spring application, {@code @OnOneMember} on a scheduled method or a lifecycle bean
  * is the usual way, and needs no callbacks. Use this type without Spring, or if the next
@@ -19,28 +20,32 @@ import org.jspecify.annotations.Nullable;
 public interface Ownership {
 
 	/**
-	 * Claims a key. The claim remains until it is closed, also while another member owns
-	 * the key.
-	 * @param key the key, up to 255 characters
+	 * Claims a name. The claim remains until it is closed, even while another member owns
+	 * the name.
+	 * @param key the name, up to 255 characters
 	 * @param owner is notified when this member becomes the owner, and when it must stop
 	 * @return the claim
-	 * @throws IllegalArgumentException if this member has claimed the key already
+	 * @throws IllegalArgumentException if the name is blank or too long, or if this
+	 * member has already claimed it
 	 */
 	KeyClaim claim(String key, KeyOwner owner);
 
 	/**
-	 * Returns who owns which keys and locks.
-	 * @return the keys that have an owner, sorted; fails with a
-	 * {@link io.clusterboot.NotPrimaryException} if there is no leader that knows them
+	 * Returns the owners of all singletons and locks.
+	 * @return a future that completes with the singletons and locks that have an owner,
+	 * sorted by name. The future fails with a {@link io.clusterboot.NotPrimaryException}
+	 * if there is no leader, or if the leader does not know all owners yet
 	 */
 	CompletableFuture<List<OwnedKey>> owners();
 
 	/**
-	 * Moves a key to another member that has claimed it. The present owner stops first.
-	 * @param key the key
+	 * Moves the ownership of a name to another member that has claimed the name. The
+	 * current owner stops first.
+	 * @param key the name
 	 * @param member the address of the next owner; null for any other member
-	 * @return completes when the move has begun, exceptionally with an
-	 * {@link IllegalArgumentException} if it is not possible
+	 * @return a future that completes when the move has begun. The future fails with an
+	 * {@link IllegalArgumentException} if the move is not possible, or with a
+	 * {@link io.clusterboot.NotPrimaryException} if there is no leader
 	 */
 	CompletableFuture<Void> move(String key, @Nullable NodeAddress member);
 

@@ -1,10 +1,11 @@
 package io.clusterboot.ownership;
 
 /**
- * This member no longer owns a key, and its work has ended.
+ * Published when this member no longer owns a singleton, and the work on this member has
+ * ended.
  *
- * @param key the key
- * @param token the fencing token that it had
+ * @param key the name of the singleton
+ * @param token the fencing token that this member had as the owner
  */
 public record OwnershipRevokedEvent(String key, long token) {
 }

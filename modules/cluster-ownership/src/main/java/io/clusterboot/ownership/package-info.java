@@ -1,5 +1,5 @@
 /**
- * Singletons and locks: things that one member of the cluster does at a time.
+ * Singletons and locks: work that one member of the cluster does at a time.
  */
 @NullMarked
 package io.clusterboot.ownership;

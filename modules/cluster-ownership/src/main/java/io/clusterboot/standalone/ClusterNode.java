@@ -45,11 +45,11 @@ import io.clusterboot.topics.ClusterTopics;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a cluster in an application without Spring. It looks for its cluster as soon
- * as it is started, and leaves it when it is closed.
+ * Makes an application without Spring a member of a cluster. The node looks for its
+ * cluster as soon as you start it, and leaves the cluster when you close it.
  * <p>
- * A Spring Boot application does not need this class, because the starter creates its
- * node.
+ * A Spring Boot application does not need this class, because the starter makes it a
+ * member.
  */
 public final class ClusterNode implements AutoCloseable {
 
@@ -107,9 +107,9 @@ public final class ClusterNode implements AutoCloseable {
 	}
 
 	/**
-	 * Starts a node without TLS, witness and message handlers, which only processes on
-	 * the same machine can reach.
-	 * @param settings the settings of the node
+	 * Starts a node without TLS, a witness or message handlers. Its address and its bind
+	 * host must be on loopback, so that only processes on the same machine can reach it.
+	 * @param settings the member's settings
 	 * @return the node, which looks for its cluster in the background
 	 * @throws io.clusterboot.BindFailedException if the port cannot be bound
 	 */
@@ -117,17 +117,17 @@ public final class ClusterNode implements AutoCloseable {
 		return builder(settings).start();
 	}
 
-	/** Prepares a node; {@link Builder#start} starts it. */
+	/** Returns a builder for a node, which {@link Builder#start} starts. */
 	public static Builder builder(ClusterSettings settings) {
 		return new Builder(settings);
 	}
 
-	/** Returns the membership of this node. */
+	/** Returns the cluster as this member sees it. */
 	public Cluster cluster() {
 		return this.cluster;
 	}
 
-	/** Returns the messaging of this node. */
+	/** Returns this member's messenger. */
 	public Messenger messenger() {
 		return this.messenger;
 	}
@@ -148,10 +148,11 @@ public final class ClusterNode implements AutoCloseable {
 	}
 
 	/**
-	 * Stops the singletons of this node, waits for its locks and the subscribers of its
-	 * topics, leaves the cluster, waits until pending messages are handled, and stops.
-	 * Each of these steps takes up to {@link ClusterSettings#shutdownTimeout()}; if that
-	 * is 0, the node stops at once.
+	 * Stops this member's singletons, waits until its locks are released and its last
+	 * topic messages are sent, leaves the cluster, waits until pending messages are
+	 * handled, and stops. Each of these steps takes up to
+	 * {@link ClusterSettings#shutdownTimeout()}; if that timeout is 0, the member stops
+	 * at once.
 	 */
 	@Override
 	public void close() {
@@ -190,7 +191,7 @@ public final class ClusterNode implements AutoCloseable {
 	}
 
 	/**
-	 * Prepares a {@link ClusterNode}. Not safe for use by several threads.
+	 * Prepares a {@link ClusterNode}. Not thread-safe.
 	 */
 	public static final class Builder {
 
@@ -217,14 +218,14 @@ public final class ClusterNode implements AutoCloseable {
 		}
 
 		/**
-		 * Uses mutual TLS with a secret that all nodes share. Without TLS, a node accepts
-		 * connections from its own machine only.
+		 * Uses mutual TLS with a secret that all members share. Without TLS, a member
+		 * must be reachable only from its own machine, unless you call {@link #insecure}.
 		 * @param secret at least 32 printable ASCII characters, such as the output of
 		 * {@code openssl rand -hex 32}
-		 * @param acceptedSecrets further secrets that this node accepts from others,
-		 * while the secret is rotated
+		 * @param acceptedSecrets further secrets that this member accepts from other
+		 * members while the secret is rotated
 		 * @return this builder
-		 * @throws InvalidSettingException if one of them is not fit to be a secret
+		 * @throws InvalidSettingException if one of the values is not a valid secret
 		 */
 		public Builder secret(String secret, String... acceptedSecrets) {
 			this.secrets = new Secrets(
@@ -237,8 +238,8 @@ public final class ClusterNode implements AutoCloseable {
 
 		/**
 		 * Uses mutual TLS with certificates instead of a {@link #secret}.
-		 * @param keyManagers the certificate of this node and its key
-		 * @param trustManagers the authorities whose certificates this node trusts
+		 * @param keyManagers this member's certificate and private key
+		 * @param trustManagers the authorities whose certificates this member trusts
 		 * @return this builder
 		 */
 		public Builder tls(KeyManager[] keyManagers, TrustManager[] trustManagers) {
@@ -248,8 +249,8 @@ public final class ClusterNode implements AutoCloseable {
 
 		/**
 		 * Allows connections from other machines without TLS. Any process that reaches
-		 * the port can then join the cluster and take members down, so use this only in a
-		 * network that you trust.
+		 * the port can then join the cluster and declare members DOWN, so use this method
+		 * only in a network that you trust.
 		 * @return this builder
 		 */
 		public Builder insecure() {
@@ -258,8 +259,8 @@ public final class ClusterNode implements AutoCloseable {
 		}
 
 		/**
-		 * Sets whether a thread may write a small message to the socket itself, which is
-		 * faster and uses internals of Netty. Otherwise gRPC writes all messages.
+		 * Sets whether a thread may write a small message directly to the socket. That is
+		 * faster, but uses Netty's internals. Otherwise gRPC writes all messages.
 		 * @param directWrites true by default
 		 * @return this builder
 		 */
@@ -285,7 +286,7 @@ public final class ClusterNode implements AutoCloseable {
 			return this;
 		}
 
-		/** Adds a handler that is present before the first message arrives. */
+		/** Adds a handler that is registered before the first message arrives. */
 		public Builder handler(HandlerRegistration handler) {
 			this.handlers.add(handler);
 			return this;

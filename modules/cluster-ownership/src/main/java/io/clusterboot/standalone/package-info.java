@@ -1,5 +1,5 @@
 /**
- * A node of a cluster in an application without Spring.
+ * A member of a cluster in an application without Spring.
  */
 @NullMarked
 package io.clusterboot.standalone;
