@@ -29,9 +29,9 @@ import io.clusterboot.internal.publishing.StateDifference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Cluster} for unit tests. It has no network: the test adds and removes members.
- * Subscribers receive the same events as from a real cluster, on the thread that makes
- * the change.
+ * A {@link Cluster} for unit tests. This cluster has no network: the test adds and
+ * removes members. Subscribers receive the same events as from a real cluster, on the
+ * thread that makes the change.
  *
  * <pre class="code">
  * FakeCluster cluster = new FakeCluster();
@@ -40,13 +40,13 @@ import org.jspecify.annotations.Nullable;
  * assertThat(cluster.isLeader()).isFalse();
  * </pre>
  *
- * At first, this node is the only member and the leader. Thread-safe, as an application
- * with topics changes its metadata in the background.
+ * Initially, this member is the only member and the leader. The class is thread-safe,
+ * because an application with topics changes its metadata in the background.
  * <p>
- * As a bean, it replaces the real cluster, and {@code @EventListener} methods receive its
- * events. {@code @OnOneMember} then has no effect, so its methods run as plain Spring
- * would run them. Cluster-wide events and messages on topics reach only the application
- * context of the test.
+ * As a bean, a {@code FakeCluster} replaces the real cluster, and {@code @EventListener}
+ * methods receive its events. {@code @OnOneMember} then has no effect, so the annotated
+ * methods run as plain Spring would run them. Cluster-wide events and messages on topics
+ * reach only the test's application context.
  */
 public final class FakeCluster implements Cluster {
 
@@ -69,8 +69,8 @@ public final class FakeCluster implements Cluster {
 	private volatile ClusterState state;
 
 	/**
-	 * Creates a cluster with this node as its only member.
-	 * @param roles the roles of this node
+	 * Creates a cluster that has only this member.
+	 * @param roles the roles of this member
 	 */
 	public FakeCluster(String... roles) {
 		this.self = put(roles).id();
@@ -102,7 +102,7 @@ public final class FakeCluster implements Cluster {
 	/**
 	 * Changes a member, for example its status or its metadata.
 	 * @param member the member
-	 * @param change changes the builder of the member
+	 * @param change a function that changes the member's builder
 	 * @return the changed member
 	 */
 	public Member updateMember(Member member, UnaryOperator<Member.Builder> change) {
@@ -115,7 +115,7 @@ public final class FakeCluster implements Cluster {
 	}
 
 	/**
-	 * Removes a member. If it was the leader, another member succeeds it.
+	 * Removes a member. If that member was the leader, another member becomes the leader.
 	 * @param member the member
 	 */
 	public void removeMember(Member member) {
@@ -137,7 +137,7 @@ public final class FakeCluster implements Cluster {
 	}
 
 	/**
-	 * Sets whether this node is in the primary group. If not, there are no leaders.
+	 * Sets whether this member is in the primary group. If not, there are no leaders.
 	 * @param primary true for the primary group
 	 */
 	public void setPrimary(boolean primary) {

@@ -7,13 +7,13 @@ import org.assertj.core.api.AbstractAssert;
 import org.springframework.context.ApplicationContext;
 
 /**
- * AssertJ assertions about the replica report of an application, which names what each
- * replica has or does separately. One member is enough.
+ * AssertJ assertions about the replica report of an application, which lists what each
+ * member of the application has or does separately. The test needs only one member.
  * <p>
- * The report uses the configuration of the test. If an {@code application.yml} among the
- * test resources replaces that of the application, repeat there the properties that
- * remove items, such as {@code clusterboot.cache.names} and
- * {@code clusterboot.replica-report.accepted}.
+ * The report uses the test's configuration. An {@code application.yml} among the test
+ * resources may replace the application's own file. In that case, repeat in the test's
+ * file the properties that remove items from the report, such as
+ * {@code clusterboot.cache.names} and {@code clusterboot.replica-report.accepted}.
  */
 public final class ReplicaReportAssert extends AbstractAssert<ReplicaReportAssert, ApplicationContext> {
 
@@ -33,7 +33,8 @@ public final class ReplicaReportAssert extends AbstractAssert<ReplicaReportAsser
 	/**
 	 * Verifies that {@code clusterboot.replica-report.accepted} lists each item that the
 	 * report has at this moment, except hints. The report cannot see state in fields or
-	 * files, so this does not prove that the application works with several replicas.
+	 * files, so this assertion does not prove that the application works with several
+	 * members.
 	 * @return this
 	 */
 	public ReplicaReportAssert hasNoOpenItems() {

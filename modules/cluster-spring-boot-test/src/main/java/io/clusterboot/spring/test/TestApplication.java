@@ -8,19 +8,17 @@ import java.lang.annotation.Target;
 /**
  * Another application in the cluster of a test; see
  * {@link AutoConfigureTestCluster#applications}.
- *
  * <p>
  * The application starts as {@code SpringApplication.run} would start it, with its
- * servers on free ports. Of the test, it gets only the name of the cluster: no
- * properties, profiles or mocks.
- *
+ * servers on free ports. The application gets the test's cluster name, but none of the
+ * test's other properties, profiles or mocks.
  * <p>
  * Spring Boot reads only the first {@code application.yml} on a class path. So if the jar
- * or directory of the first class has an {@code application.yml}, {@code .yaml} or
- * {@code .properties}, the application reads its configuration files from there. It
- * searches the class path as usual if there is no such file, if that is also the place of
- * the test's own application, or if its properties set {@code spring.config.name} or
- * {@code spring.config.location}.
+ * or directory of the first class in {@link #classes} has an {@code application.yml},
+ * {@code .yaml} or {@code .properties}, the application reads its configuration files
+ * from there. The application searches the class path as usual in three cases: if there
+ * is no such file, if the test's own application is in the same jar or directory, or if
+ * {@link #properties} sets {@code spring.config.name} or {@code spring.config.location}.
  */
 @Target({})
 @Retention(RetentionPolicy.RUNTIME)

@@ -37,8 +37,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The cluster of a test with {@link AutoConfigureTestCluster}. The members that the
- * annotation starts are the seed nodes. Among them, the application context of the test
- * has the highest address, so it leads only when the others are gone.
+ * annotation starts are the seed nodes. Among them, the test's own application context
+ * has the highest address, so it becomes the leader only when the other seed nodes are
+ * gone.
  *
  * <pre class="code">
  * cluster.crash(cluster.leader());
@@ -121,8 +122,9 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	}
 
 	/**
-	 * Returns all members, whether they run or not. Those of the annotation are sorted by
-	 * address, and the added ones follow in the order of their addition.
+	 * Returns all members, whether they run or not. The members that the annotation has
+	 * started come first, sorted by address. The members that the test has added follow
+	 * in the order in which they were added.
 	 * @return the members
 	 */
 	public List<TestMember> members() {
@@ -131,9 +133,9 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 
 	/**
 	 * Returns the members of one application, whether they run or not.
-	 * @param application its {@code spring.application.name}
+	 * @param application the application's {@code spring.application.name}
 	 * @return at least one member, in the order of {@link #members()}
-	 * @throws IllegalArgumentException if no member has that name
+	 * @throws IllegalArgumentException if no member runs an application with that name
 	 */
 	public List<TestMember> members(String application) {
 		List<TestMember> found = this.members.stream()
@@ -147,21 +149,21 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 		return found;
 	}
 
-	/** Returns the member that is the application context of the test. */
+	/** Returns the member that is the test's own application context. */
 	public TestMember self() {
 		return this.self;
 	}
 
-	/** Returns all members but that of the test. */
+	/** Returns all members except {@link #self()}. */
 	public List<TestMember> others() {
 		return this.members.stream().filter((member) -> member != this.self).toList();
 	}
 
 	/**
 	 * Returns the leader of the cluster.
-	 * @return the running member that considers itself the leader; a paused one does not
-	 * count
-	 * @throws IllegalStateException if there is none, or more than one
+	 * @return the running member that considers itself the leader; a paused member does
+	 * not count
+	 * @throws IllegalStateException if there is no such member, or more than one
 	 */
 	public TestMember leader() {
 		List<TestMember> leaders = running().stream().filter((member) -> member.cluster().isLeader()).toList();
@@ -172,12 +174,13 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	}
 
 	/**
-	 * Returns the member that owns a job, and waits if no running member does, as at the
-	 * start or after a crash. A member that is cut off counts as the owner until the
-	 * leader notices the cut.
-	 * @param job the name in {@code @OnOneMember}, or another key of {@link Ownership}
+	 * Returns the member that owns a job. If no running member owns the job, as at the
+	 * start or after a crash, this method waits for an owner. An owner that a partition
+	 * has cut off still counts until the leader notices the partition.
+	 * @param job the name in {@code @OnOneMember}, or another name that was claimed
+	 * through {@link Ownership}
 	 * @return the owner according to the leader; never a paused member
-	 * @throws AssertionError if there is none for a minute
+	 * @throws AssertionError if the job has no owner for a minute
 	 */
 	public TestMember ownerOf(String job) {
 		OwnerSearch search = new OwnerSearch(job);
@@ -186,13 +189,13 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 
 	/**
 	 * Starts an application as a new member, by the rules of {@link TestApplication}.
-	 * Call {@link #awaitUp()} to wait until it has joined.
+	 * Call {@link #awaitUp()} to wait until the member has joined.
 	 * <p>
-	 * The member is no seed node, so it does not vote. During a partition, it is on the
-	 * side of the members that {@link #partition} has not named. It is removed before the
-	 * next test method.
-	 * @param name its {@code spring.application.name}
-	 * @param application its class with {@code @SpringBootApplication}
+	 * The member is not a seed node, so it does not vote. During a partition, it is on
+	 * the side of the members that {@link #partition} has not named. The member is
+	 * removed before the next test method.
+	 * @param name the application's {@code spring.application.name}
+	 * @param application the application's class with {@code @SpringBootApplication}
 	 * @param properties entries of the form {@code key=value}
 	 * @return the new member
 	 */
@@ -201,9 +204,9 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	}
 
 	/**
-	 * Starts a new member with the classes and properties of an existing one. In all else
-	 * it is like a member from {@link #add}.
-	 * @param member any member, also that of the test
+	 * Starts a new member with the classes and properties of an existing member. In all
+	 * other respects, the new member behaves like a member from {@link #add}.
+	 * @param member any member, including {@link #self()}
 	 * @return the new member
 	 */
 	public TestMember addReplicaOf(TestMember member) {
@@ -229,9 +232,10 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	 * interrupted, and its beans are then closed. The {@code passivate} method of its
 	 * entities does not run.
 	 * <p>
-	 * The others notice the crash at once. If the member uses topics, as cluster-wide
-	 * events and cache evictions do, their listeners get a {@code TopicGapEvent}.
-	 * @param member any member but that of the test
+	 * The other members notice the crash at once. If the crashed member uses topics, as
+	 * cluster-wide events and cache evictions do, the listeners on the other members get
+	 * a {@code TopicGapEvent}.
+	 * @param member any member except {@link #self()}
 	 */
 	public void crash(TestMember member) {
 		requireOther(member);
@@ -243,8 +247,9 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	}
 
 	/**
-	 * Stops a member in an orderly way, as a deployment does: it leaves the cluster.
-	 * @param member any member but that of the test
+	 * Shuts a member down gracefully, as a deployment does: the member leaves the
+	 * cluster.
+	 * @param member any member except {@link #self()}
 	 */
 	public void leave(TestMember member) {
 		requireOther(member);
@@ -259,8 +264,9 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	}
 
 	/**
-	 * Starts a member again at the same address. If it still runs, it leaves first.
-	 * @param member any member but that of the test
+	 * Starts a member again at the same address. If the member still runs, it leaves the
+	 * cluster first.
+	 * @param member any member except {@link #self()}
 	 */
 	public void restart(TestMember member) {
 		requireOther(member);
@@ -287,7 +293,7 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	/**
 	 * Freezes a member, like a long garbage collection or a suspended virtual machine: it
 	 * neither sends nor receives, and still considers itself a member. Its beans continue
-	 * to run. The others notice the pause only after several seconds.
+	 * to run. The other members notice the pause only after several seconds.
 	 * @param member any running member
 	 */
 	public void pause(TestMember member) {
@@ -323,12 +329,12 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	}
 
 	/**
-	 * Waits until all running members are UP, have a leader and agree on that, and until
-	 * the seed nodes among them vote. Their subscriptions to topics and events are then
-	 * ready, and discovery lists those that accept traffic. Paused members do not count.
-	 * During a partition, this method fails, so call {@link #awaitUp(TestMember...)} with
-	 * the members of the larger side instead.
-	 * @throws AssertionError if that takes longer than a minute
+	 * Waits until all running members are UP, have a leader and agree on the cluster's
+	 * state, and until the seed nodes among them vote. The members' subscriptions to
+	 * topics and events are then ready, and discovery lists the members that accept
+	 * traffic. Paused members do not count. During a partition, this method fails, so
+	 * call {@link #awaitUp(TestMember...)} with the members of the larger side instead.
+	 * @throws AssertionError if the wait takes longer than a minute
 	 */
 	public void awaitUp() {
 		awaitUp(running().toArray(TestMember[]::new));
@@ -344,10 +350,10 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	}
 
 	/**
-	 * Waits until some members are UP, have a leader and agree that there are no others,
-	 * for example on one side of a partition.
+	 * Waits until the given members are UP, have a leader and agree that the cluster has
+	 * no other members, for example on one side of a partition.
 	 * @param members the members
-	 * @throws AssertionError if that takes longer than a minute
+	 * @throws AssertionError if the wait takes longer than a minute
 	 */
 	public void awaitUp(TestMember... members) {
 		List<TestMember> expected = Arrays.stream(members).sorted(Comparator.comparing(TestMember::address)).toList();

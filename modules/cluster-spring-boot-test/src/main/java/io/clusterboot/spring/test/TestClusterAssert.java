@@ -11,8 +11,9 @@ import io.clusterboot.NodeId;
 import org.assertj.core.api.AbstractAssert;
 
 /**
- * AssertJ assertions about a {@link TestCluster}. They look at it once: call
- * {@link TestCluster#awaitUp} before if it needs time.
+ * AssertJ assertions about a {@link TestCluster}. An assertion checks the cluster once
+ * and does not wait. If the cluster needs time to settle, call
+ * {@link TestCluster#awaitUp} first.
  */
 public final class TestClusterAssert extends AbstractAssert<TestClusterAssert, TestCluster> {
 
@@ -21,8 +22,8 @@ public final class TestClusterAssert extends AbstractAssert<TestClusterAssert, T
 	}
 
 	/**
-	 * Verifies that each running member sees a number of members that are UP and
-	 * reachable.
+	 * Verifies that each running member sees exactly the given number of members as UP
+	 * and reachable.
 	 * @param count the expected number
 	 * @return this
 	 */
@@ -68,7 +69,7 @@ public final class TestClusterAssert extends AbstractAssert<TestClusterAssert, T
 	}
 
 	/**
-	 * Verifies that all running members consider one member the leader.
+	 * Verifies that all running members consider the given member the leader.
 	 * @param leader the expected leader
 	 * @return this
 	 */

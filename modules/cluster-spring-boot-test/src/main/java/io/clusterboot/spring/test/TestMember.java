@@ -21,7 +21,7 @@ import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /**
  * A member of a {@link TestCluster}: an application context with its own beans. After a
- * restart, it has the same address and another context.
+ * restart, the member has the same address and a new context.
  */
 public final class TestMember {
 
@@ -52,8 +52,8 @@ public final class TestMember {
 	}
 
 	/**
-	 * Returns whether this member runs. It does not after it has crashed or left.
-	 * @return true if it has an application context
+	 * Returns whether this member runs. A member that has crashed or left does not run.
+	 * @return true if this member has an application context
 	 */
 	public boolean isRunning() {
 		return this.context != null;
@@ -89,7 +89,7 @@ public final class TestMember {
 	}
 
 	/**
-	 * Returns the port of the web server of this member.
+	 * Returns the port of this member's web server.
 	 * @return the port, which changes with a restart
 	 * @throws IllegalStateException if this member does not run, or has no web server
 	 */
