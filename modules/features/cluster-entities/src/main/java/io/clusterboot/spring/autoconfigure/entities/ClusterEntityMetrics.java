@@ -52,7 +52,7 @@ final class ClusterEntityMetrics implements MeterBinder {
 			}
 			if (this.entities.isScheduled(this.type)) {
 				counter("runs.failed", ofRuns(Runs::failed),
-						"Scheduled runs that have thrown an exception or have rolled back");
+						"Scheduled runs that have failed");
 				counter("runs.skipped", ofRuns((runs) -> runs.skipped().count()),
 						"Cron runs that could not start before the next one was due");
 				counter("runs.lost", ofRuns((runs) -> runs.lost().count()),
