@@ -29,7 +29,7 @@ const SEARCHES: [string, RegExp][] = [
   ['clusterboot.cache.max-staleness', /properties\.html#.*max-staleness/],
   ['No longer in the primary group', PRIMARY_GROUP],
   ['2026-03-14T03:12:45.118Z  WARN 4711 --- [shop] [clusterboot-events] io.clusterboot.Cluster : No longer in the primary '
-    + 'group: 1 of 3 seed nodes is in this group. This node continues to serve, without a leader. 10.0.0.6:7946 refuses '
+    + 'group: 1 of 3 seed nodes is in this group. This member continues to serve, without a leader. 10.0.0.6:7946 refuses '
     + 'connections, 10.0.0.7:7946 does not answer.', PRIMARY_GROUP],
 ];
 

@@ -3,9 +3,8 @@ package io.clusterboot;
 /**
  * A part of the protocol that a member announces, so that different versions can run
  * together in a rolling update. A member uses a new part only with members that
- * {@link Member#supports support} it, or once
- * {@link ClusterState#allSupport all members do}. Each supported version announces all of
- * the constants below.
+ * {@link Member#supports support} it, or once {@link ClusterState#allSupport all members
+ * do}. Each supported version announces all of the constants below.
  * <p>
  * Later versions add constants. On the wire, a capability has the name of its constant in
  * lower case.

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class Member {
 
 	/**
-	 * The metadata key whose value {@code true} puts a member on
-	 * {@linkplain #isStandby() standby}. With any other value, the member is active.
+	 * The metadata key whose value {@code true} puts a member on {@linkplain #isStandby()
+	 * standby}. With any other value, the member is active.
 	 */
 	public static final String STANDBY_KEY = "clusterboot.standby";
 

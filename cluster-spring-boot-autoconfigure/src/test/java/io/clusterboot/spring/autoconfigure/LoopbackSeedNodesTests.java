@@ -28,7 +28,7 @@ class LoopbackSeedNodesTests {
 		runOutsideATest(this.pod,
 				(context) -> assertThat(context).getFailure()
 					.rootCause()
-					.hasMessageContainingAll("each replica on KUBERNETES", "spring.main.cloud-platform=none"));
+					.hasMessageContainingAll("each node on KUBERNETES", "spring.main.cloud-platform=none"));
 	}
 
 	@Test

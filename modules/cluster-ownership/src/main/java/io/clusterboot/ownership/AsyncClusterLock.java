@@ -16,9 +16,9 @@ import java.util.concurrent.CompletableFuture;
 public interface AsyncClusterLock extends ClusterLock {
 
 	/**
-	 * Returns a future that completes if the open lock is lost or exceeds its {@linkplain
-	 * #setMaxHoldTime maximum hold time}. The work under the lock must then end at once.
-	 * Cancelling the future has no effect on the lock.
+	 * Returns a future that completes if the open lock is lost or exceeds its
+	 * {@linkplain #setMaxHoldTime maximum hold time}. The work under the lock must then
+	 * end at once. Cancelling the future has no effect on the lock.
 	 */
 	CompletableFuture<Void> whenLost();
 

@@ -1,9 +1,8 @@
 package io.clusterboot.ownership;
 
 /**
- * What a member does while it owns a name that it has
- * {@linkplain Ownership#claim claimed}. The methods are called one after the other, on a
- * thread that may block.
+ * What a member does while it owns a name that it has {@linkplain Ownership#claim
+ * claimed}. The methods are called one after the other, on a thread that may block.
  */
 public interface KeyOwner {
 

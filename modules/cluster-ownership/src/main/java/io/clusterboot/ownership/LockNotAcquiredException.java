@@ -34,9 +34,9 @@ public final class LockNotAcquiredException extends ClusterException {
 
 		/**
 		 * No leader granted the lock in time. For example, there is no leader, this
-		 * member cannot connect to the leader, or {@linkplain
-		 * io.clusterboot.ClusterState#keysWait() all locks wait} for missing seed nodes.
-		 * The lock may be free.
+		 * member cannot connect to the leader, or
+		 * {@linkplain io.clusterboot.ClusterState#keysWait() all locks wait} for missing
+		 * seed nodes. The lock may be free.
 		 */
 		NO_LEADER,
 

@@ -108,10 +108,10 @@ public interface ClusterEntities {
 	<T> T get(Class<T> type, String id);
 
 	/**
-	 * Asks the members that run an entity type to read its
-	 * {@linkplain ClusterEntity#ids list of ids} at once. In a transaction, the request
-	 * is sent after the commit or rollback. This method does not wait for the members. A
-	 * member that misses the request reads the list at its next interval.
+	 * Asks the members that run an entity type to read its {@linkplain ClusterEntity#ids
+	 * list of ids} at once. In a transaction, the request is sent after the commit or
+	 * rollback. This method does not wait for the members. A member that misses the
+	 * request reads the list at its next interval.
 	 * @param type the class of the entity, or its interface
 	 * @throws IllegalArgumentException if the type is a class without {@code ids}
 	 */

@@ -14,10 +14,10 @@ import java.lang.annotation.Target;
  * <li>On a {@link org.springframework.scheduling.annotation.Scheduled @Scheduled} method,
  * the annotation marks that method.</li>
  * <li>On a class, the annotation marks all {@code @Scheduled} methods of the class. The
- * annotation also marks each task of a {@link
- * org.springframework.scheduling.annotation.SchedulingConfigurer SchedulingConfigurer}
- * that is an instance of the class, or is written in the class as a lambda, a method
- * reference or an anonymous class.</li>
+ * annotation also marks each task of a
+ * {@link org.springframework.scheduling.annotation.SchedulingConfigurer
+ * SchedulingConfigurer} that is an instance of the class, or is written in the class as a
+ * lambda, a method reference or an anonymous class.</li>
  * <li>On a listener method of a class with {@link OnOneMember @OnOneMember}, the
  * annotation states that the listener is meant to run on each member. Without the
  * annotation, such a listener fails the application's start.</li>

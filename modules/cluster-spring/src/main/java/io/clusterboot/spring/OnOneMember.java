@@ -12,10 +12,9 @@ import java.lang.annotation.Target;
  * <ul>
  * <li>On a {@link org.springframework.scheduling.annotation.Scheduled @Scheduled} method,
  * the annotation runs the method on one member.</li>
- * <li>On a bean that implements
- * {@link org.springframework.context.SmartLifecycle SmartLifecycle}, the annotation
- * starts the bean on one member. That member stops the bean when it has to give the bean
- * up.</li>
+ * <li>On a bean that implements {@link org.springframework.context.SmartLifecycle
+ * SmartLifecycle}, the annotation starts the bean on one member. That member stops the
+ * bean when it has to give the bean up.</li>
  * <li>On any class, the annotation also applies to all {@code @Scheduled} methods of the
  * class, which then run on the same member.</li>
  * </ul>

@@ -8,9 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks the parameter of a {@link ClusterExchange @ClusterExchange} method that is the
- * routing key. With
- * {@link io.clusterboot.routing.RoutingStrategy#CONSISTENT_HASH CONSISTENT_HASH}, all
- * calls with the same routing key go to the same member.
+ * routing key. With {@link io.clusterboot.routing.RoutingStrategy#CONSISTENT_HASH
+ * CONSISTENT_HASH}, all calls with the same routing key go to the same member.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

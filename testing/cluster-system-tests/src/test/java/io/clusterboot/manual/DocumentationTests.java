@@ -34,7 +34,8 @@ class DocumentationTests {
 				+ "|messaging|topics|topics\\.protocol|ownership|routing|load|grpc|settings)\\.[A-Z]\\w+)(?:\\.([a-z]\\w+))?`");
 
 	/** The destination of a link, or of the definition of one. */
-	private static final Pattern LINK = Pattern.compile("(?m)(?:]\\(|^\\[.+]: )(?![a-z]+:)([^)#\\s]*)(?:#([^)\\s]*))?(?:\\)|$)");
+	private static final Pattern LINK = Pattern
+		.compile("(?m)(?:]\\(|^\\[.+]: )(?![a-z]+:)([^)#\\s]*)(?:#([^)\\s]*))?(?:\\)|$)");
 
 	private static List<Path> pages() throws IOException {
 		try (Stream<Path> files = Project.pages().stream()) {

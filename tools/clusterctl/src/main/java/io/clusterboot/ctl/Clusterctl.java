@@ -195,7 +195,7 @@ public final class Clusterctl {
 			.map((host) -> Report.text(host, "member") + " does not answer: " + Report.text(host, "noAnswer"))
 			.distinct()
 			.toList();
-		print(array(hosts), hosts.isEmpty() ? List.of("No known member hosts entities")
+		print(array(hosts), hosts.isEmpty() ? List.of("The addressed member knows of no member that hosts entities")
 				: paragraphs(entityTables(hosts), unanswered));
 		return unanswered.isEmpty() ? 0 : CommandException.FAILED;
 	}

@@ -303,10 +303,10 @@ class WorkCommandTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-			"shards": 3, "instances": 0 | 'bill'; 3 shards of 'Room'
-			"shards": 0, "instances": 1 | 'bill'; interrupted entities of 'Room'
-			"shards": 0, "instances": 0 | 'bill'
-			"noAnswer": "timed out"     | 'bill'; any shards of entities, which the member does not know
+			"shards": 3, "instances": 0 | 'bill[eu]'; 3 shards of 'Room'
+			"shards": 0, "instances": 1 | 'bill[eu]'; interrupted entities of 'Room'
+			"shards": 0, "instances": 0 | 'bill[eu]'
+			"noAnswer": "timed out"     | 'bill[eu]'; any shards of entities, which the member does not know
 			""")
 	void drainNamesTheShardsOfAHost(String figures, String work) {
 		this.answers.put("", CLUSTER.formatted("")

@@ -279,9 +279,9 @@ public class ClusterEndpoint {
 	/**
 	 * Change the cluster:
 	 * <ul>
-	 * <li>{@code take-over} lets this member's group
-	 * {@linkplain Cluster#takeOver() act without the missing nodes}. If those nodes are
-	 * still running, jobs and locks have two owners.</li>
+	 * <li>{@code take-over} lets this member's group {@linkplain Cluster#takeOver() act
+	 * without the missing nodes}. If those nodes are still running, jobs and locks have
+	 * two owners.</li>
 	 * <li>{@code move} moves a singleton to another member.</li>
 	 * <li>{@code run} starts a job now, {@code pause} skips its scheduled runs, and
 	 * {@code resume} ends the pause.</li>

@@ -63,7 +63,7 @@ class PrimaryGroupLogTests {
 		assertThat(read()).isEmpty();
 		passes(4);
 		assertThat(read())
-			.containsExactly("WARN No longer in the primary group: 1 of 3 seed nodes is in this group. This node "
+			.containsExactly("WARN No longer in the primary group: 1 of 3 seed nodes is in this group. This member "
 					+ "continues to serve, without a leader. 10.0.0.1:7946 refuses connections, 10.0.0.2:7946 does "
 					+ "not answer. " + "This group takes over at 10:52:00, but jobs and locks keep waiting unless "
 					+ "clusterboot.quorum.keys-after-expiry is true. Start the missing seed nodes or, if they have "
@@ -320,7 +320,7 @@ class PrimaryGroupLogTests {
 		show(false, here(A), here(B), here(C));
 		passes(4);
 		assertThat(read())
-			.containsExactly("INFO Not yet in the primary group: 3 of 3 seed nodes are in this group. This node "
+			.containsExactly("INFO Not yet in the primary group: 3 of 3 seed nodes are in this group. This member "
 					+ "continues to serve, without a leader. The members have not agreed on a leader yet: see blockedBy "
 					+ "at /actuator/cluster");
 	}

@@ -9,9 +9,9 @@ import java.lang.annotation.Target;
 
 /**
  * Starts the application of a {@code @SpringBootTest} several times in this JVM, as the
- * members of one cluster. The annotation can also start
- * {@linkplain #applications other applications} in that cluster. The test can inject a
- * {@link TestCluster} to crash, pause and separate members.
+ * members of one cluster. The annotation can also start {@linkplain #applications other
+ * applications} in that cluster. The test can inject a {@link TestCluster} to crash,
+ * pause and separate members.
  * <p>
  * One member is the test's own application context. Before each test method, the members
  * that an earlier test has added are removed, and all other members are running and UP

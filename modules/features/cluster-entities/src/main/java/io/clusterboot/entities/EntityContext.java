@@ -50,9 +50,9 @@ public interface EntityContext {
 	 * connection. This method does not wait for the task. Tasks run like timers, in the
 	 * order in which they are submitted. Unlike a timer, a submitted task keeps the
 	 * instance from becoming idle, as a call does. If a task throws an exception, the
-	 * instance is discarded. A task runs only after
-	 * {@link EntityLifecycle#activate activate} has returned, so {@code activate} must
-	 * not wait for a task, even through another thread.
+	 * instance is discarded. A task runs only after {@link EntityLifecycle#activate
+	 * activate} has returned, so {@code activate} must not wait for a task, even through
+	 * another thread.
 	 * <p>
 	 * To run the tasks in a transaction, override {@link EntityLifecycle#runTimer}. Up to
 	 * {@code clusterboot.entities.mailbox-size} tasks and calls can wait in the entity's

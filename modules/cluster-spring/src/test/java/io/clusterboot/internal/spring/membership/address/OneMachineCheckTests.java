@@ -27,7 +27,7 @@ class OneMachineCheckTests {
 			              | localhost localhost:7947 | SEEDS   | true           | contact-points.enabled=false
 			              | localhost                | SEEDS   | true           | contact-points.enabled=false
 			              | a b c                    | SEEDS   | true           |
-			DYNO          | localhost localhost:7947 | SEEDS   | false          | each replica on HEROKU
+			DYNO          | localhost localhost:7947 | SEEDS   | false          | each node on HEROKU
 			K_SERVICE     | localhost localhost:7947 | SEEDS   | false          | spring.main.cloud-platform=none
 			DYNO          | localhost localhost:7947 | WITNESS | true           | are all on loopback
 			DYNO          | localhost                | SEEDS   | false          | are all on loopback

@@ -27,7 +27,8 @@ final class CacheQuery implements FeatureQuery {
 		String name = names.get(0);
 		List<Lookup.Row> rows = survey.ask(Question.CACHE, name, (member) -> true);
 		if (rows.isEmpty()) {
-			return new Coherence(false, "No known member keeps a cache named '" + name + "' in its memory", rows);
+			return new Coherence(false,
+					"This member knows of no member that keeps a cache named '" + name + "' in its memory", rows);
 		}
 		long coherent = count(rows, "coherent");
 		String verdict = (coherent == rows.size()) ? "is coherent"

@@ -51,8 +51,7 @@ final class ClusterEntityMetrics implements MeterBinder {
 				gauge("failing", ofList(Listed::failing), "Listed ids that have failed at least twice in a row");
 			}
 			if (this.entities.isScheduled(this.type)) {
-				counter("runs.failed", ofRuns(Runs::failed),
-						"Scheduled runs that have failed");
+				counter("runs.failed", ofRuns(Runs::failed), "Scheduled runs that have failed");
 				counter("runs.skipped", ofRuns((runs) -> runs.skipped().count()),
 						"Cron runs that could not start before the next one was due");
 				counter("runs.lost", ofRuns((runs) -> runs.lost().count()),

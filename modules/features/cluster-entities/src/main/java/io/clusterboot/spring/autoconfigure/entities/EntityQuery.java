@@ -67,7 +67,7 @@ final class EntityQuery implements FeatureQuery {
 		}
 		Set<NodeId> hosts = Hosts.of(survey.state(), type).all();
 		if (hosts.isEmpty()) {
-			return Lookup.failed("No known member hosts entities of the type '" + type + "'");
+			return Lookup.failed("This member knows of no member that hosts entities of the type '" + type + "'");
 		}
 		List<Lookup.Row> rows = survey.ask(EntityKey.WHEREABOUTS, type + "," + id,
 				(member) -> hosts.contains(member.id()));
