@@ -397,6 +397,12 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		});
 	}
 
+	/** Records a command for work, which this member has accepted, in the history. */
+	public static void recordCommand(Cluster cluster, String message) {
+		of(cluster).ifPresent((node) -> node.mutableHistory()
+			.recordDecision(HistoryEntryType.COMMAND, node.self().address(), message));
+	}
+
 	private void record(HistoryEntryType type, NodeAddress node, String predicate) {
 		this.publisher.history()
 			.recordDecision(type, node, node + " " + predicate + " by a command at " + self().address());

@@ -17,6 +17,7 @@ import io.clusterboot.internal.jobs.JobStatus.State;
 import io.clusterboot.internal.jobs.v1.JobCommandRequest;
 import io.clusterboot.internal.jobs.v1.JobCommandResponse;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.suspension.Suspensions;
 import io.clusterboot.internal.time.Timing;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -178,16 +179,18 @@ public final class DefaultClusterJobs implements ClusterJobs, AutoCloseable {
 		try {
 			JobCommand command = JobCommand.valueOf(request.getCommand());
 			this.handler.execute(command, request.getSingleton(), request.getName());
+			String result = "Job '" + request.getName() + "' " + switch (command) {
+				case RUN -> "was started";
+				case PAUSE -> "was paused";
+				case RESUME -> "was resumed";
+			} + " by a command at " + message.sender().address();
+			ClusterRuntime.recordCommand(this.cluster, result);
 			this.pauses.update(request.getSingleton());
 			CompletableFuture<Boolean> saved = this.suspensions.saved();
 			// so that the member that was asked shows the result
 			this.board.flush().join();
 			boolean unsaved = command != JobCommand.RUN && !saved.join();
-			Loggers.OWNERSHIP.info("Job '{}' {} by a command at {}{}", request.getName(), switch (command) {
-				case RUN -> "was started";
-				case PAUSE -> "was paused";
-				case RESUME -> "was resumed";
-			}, message.sender().address(),
+			Loggers.OWNERSHIP.info("{}{}", result,
 					(command == JobCommand.PAUSE && !unsaved) ? ". " + pauseDuration(request.getName()) : "");
 			if (unsaved) {
 				throw new JobCommandException(Reason.UNCONFIRMED,
