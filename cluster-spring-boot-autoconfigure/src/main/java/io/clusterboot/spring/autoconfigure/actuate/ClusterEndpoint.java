@@ -36,6 +36,7 @@ import io.clusterboot.internal.spring.endpoint.Survey;
 import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.messaging.Messenger;
+import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterDescriptor.MemberDescriptor;
@@ -414,12 +415,26 @@ public class ClusterEndpoint {
 			throw new InvalidEndpointRequestException("Cannot move the singleton '" + singleton + "'",
 					"'singleton' must be its name, and 'to' the address of a member in the form host:port");
 		}
+		CompletableFuture<Void> move = this.ownership.move(singleton, target).whenComplete((done, failure) -> {
+			if (failure == null || mayTakeEffect(failure)) {
+				ClusterRuntime.recordCommand(this.cluster,
+						"'" + singleton + "' was asked to move" + ((target != null) ? " to " + target : "")
+								+ " by a command at " + this.cluster.self().address());
+			}
+		});
 		try {
-			await(this.ownership.move(singleton, target));
+			await(move);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidEndpointRequestException("Cannot move the singleton", String.valueOf(ex.getMessage()));
 		}
+	}
+
+	/** Returns whether a command has failed only for lack of an answer. */
+	static boolean mayTakeEffect(Throwable failure) {
+		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
+		return cause instanceof TimeoutException
+				|| (cause instanceof UndeliveredException undelivered && undelivered.mayBeHandled());
 	}
 
 	private static void await(CompletableFuture<?> command) {

@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure.actuate;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 import io.clusterboot.NoSuchMemberException;
@@ -58,8 +59,8 @@ final class EndpointRouter {
 	/**
 	 * Executes a {@link Command}.
 	 * @param address the address of a member; null for a command without a path
-	 * @return status 204, 200 with what a move waits for, or 400, 404 or 409 with the
-	 * reason
+	 * @return status 204, 200 with what a move waits for, or 400, 404, 409 or 500 with
+	 * the reason
 	 */
 	WebEndpointResponse<Problem> write(@Nullable String address, String operation, @Nullable String singleton,
 			@Nullable String to) {
@@ -83,7 +84,13 @@ final class EndpointRouter {
 			return new WebEndpointResponse<>(new Problem(ex.getMessage()), WebEndpointResponse.STATUS_NOT_FOUND);
 		}
 		catch (NotMemberException | NotPrimaryException | UndeliveredException ex) {
-			return new WebEndpointResponse<>(new Problem(ex.getMessage()), HTTP_CONFLICT);
+			return new WebEndpointResponse<>(problemOf(ex), HTTP_CONFLICT);
+		}
+		catch (CompletionException ex) {
+			if (!ClusterEndpoint.mayTakeEffect(ex)) {
+				throw ex;
+			}
+			return new WebEndpointResponse<>(problemOf(ex), WebEndpointResponse.STATUS_INTERNAL_SERVER_ERROR);
 		}
 		catch (JobCommandException ex) {
 			return new WebEndpointResponse<>(new Problem(ex.getMessage()), switch (ex.getReason()) {
@@ -95,6 +102,11 @@ final class EndpointRouter {
 			return new WebEndpointResponse<>(new Problem(ex.getMessage() + ": " + ex.getReason()),
 					WebEndpointResponse.STATUS_BAD_REQUEST);
 		}
+	}
+
+	private static Problem problemOf(RuntimeException failure) {
+		return new Problem(failure.getMessage() + (ClusterEndpoint.mayTakeEffect(failure)
+				? ". The command may still take effect, so check the history before you repeat it" : ""));
 	}
 
 	/** Hints for the answers, whose types the operations do not declare. */

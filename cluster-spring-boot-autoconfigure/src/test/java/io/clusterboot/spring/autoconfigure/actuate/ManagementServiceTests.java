@@ -3,9 +3,14 @@ package io.clusterboot.spring.autoconfigure.actuate;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 
 import io.clusterboot.MemberStatus;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.spring.FakeCluster;
+import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointWebExtension.Problem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,8 +18,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link ManagementService}. {@code clusterctl} relies on the paths, the names
@@ -81,6 +89,27 @@ class ManagementServiceTests {
 		assertThat(response.path("status").asInt()).isEqualTo(status);
 		assertThat(response.path("body").path("message").asString()).isEqualTo(message);
 		assertThat(this.cluster.commands()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "TIMEOUT, true", "CONNECTION_LOST, true", "NOT_CONNECTED, false" })
+	void saysWhetherACommandWithoutAnAnswerMayStillTakeEffect(Reason reason, boolean may) {
+		WebEndpointResponse<Problem> response = failWith(new UndeliveredException(reason, "No answer"));
+		assertThat(response.getStatus()).isEqualTo(409);
+		assertThat(response.getBody().message().contains("may still take effect")).isEqualTo(may);
+	}
+
+	@Test
+	void saysThatACommandThatThisMemberHasNotAcceptedInTimeMayStillTakeEffect() {
+		WebEndpointResponse<Problem> response = failWith(new CompletionException("Too late", new TimeoutException()));
+		assertThat(response.getStatus()).isEqualTo(500);
+		assertThat(response.getBody().message()).startsWith("Too late. The command may still take effect");
+	}
+
+	private static WebEndpointResponse<Problem> failWith(RuntimeException failure) {
+		ClusterEndpoint endpoint = mock();
+		given(endpoint.change("127.0.0.1:7947", "drain")).willThrow(failure);
+		return new EndpointRouter(endpoint).write("127.0.0.1:7947", "drain", null, null);
 	}
 
 	@Test
