@@ -168,7 +168,7 @@ final class JobEntry {
 				run.getManual(), skipped ? null : Instant.ofEpochMilli(run.getStarted()),
 				(skipped || running) ? null : Duration.ofMillis(run.getDuration()),
 				lost ? Outcome.INTERRUPTED : outcome,
-				lost ? "its member failed before it reported the end" : run.getDetail());
+				lost ? "its member lost the job before it reported the end of the run" : run.getDetail());
 	}
 
 	private record RunId(long epoch, long number) {

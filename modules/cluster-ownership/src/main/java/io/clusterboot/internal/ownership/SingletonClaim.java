@@ -154,7 +154,8 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 	}
 
 	private void start(Grant granted) throws Exception {
-		String reason = granted.handedOver ? "" : ". The former owner crashed or is unreachable";
+		// The former owner may have crashed, or may have lost its lease and still run.
+		String reason = granted.handedOver ? "" : ". The former owner did not hand it over";
 		if (this.purpose.runsWork()) {
 			Loggers.OWNERSHIP.info("'{}' now runs on this member, with fencing token {}{}", this.key, granted.token,
 					reason);
