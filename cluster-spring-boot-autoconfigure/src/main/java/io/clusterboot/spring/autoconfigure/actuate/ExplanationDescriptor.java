@@ -2,9 +2,12 @@ package io.clusterboot.spring.autoconfigure.actuate;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.clusterboot.ClusterState;
@@ -39,20 +42,43 @@ import org.springframework.util.StringUtils;
 record ExplanationDescriptor(@Harmless String address, boolean member, String answer, @JsonIgnore String harmlessAnswer,
 		List<HistoryDescriptor.Entry> history) implements OperationResponseBody {
 
-	static ExplanationDescriptor of(NodeAddress address, ClusterState state, List<HistoryEntry> all,
+	static ExplanationDescriptor of(NodeAddress asked, ClusterState state, List<HistoryEntry> all,
 			List<UncallableMember> uncallable) {
-		List<String> hosts = ipAddresses(address.host());
+		List<String> hosts = ipAddresses(asked.host());
+		NodeAddress address = knownAs(asked, hosts, state, all);
+		String alias = address.equals(asked) ? "" : "The cluster knows " + asked + " as " + address + ". ";
 		List<HistoryEntry> history = all.stream()
 			.filter((entry) -> entry.concerns(address) || hosts.contains(entry.node()))
 			.toList();
 		ClusterState harmlessState = state.toBuilder()
 			.blockedBy(HarmlessTexts.blockedBy(state.clusterId() != null, state.blockedBy(), HiddenValues.HIDDEN))
 			.build();
-		return new ExplanationDescriptor(address.toString(), state.member(address).isPresent(),
-				answer(address, state, history, uncallable, HistoryEntry::message),
-				answer(address, harmlessState, history, uncallable,
+		return new ExplanationDescriptor(asked.toString(), state.member(address).isPresent(),
+				alias + answer(address, state, history, uncallable, HistoryEntry::message),
+				alias + answer(address, harmlessState, history, uncallable,
 						(entry) -> HistoryDescriptor.harmlessMessage(entry.type(), entry.message())),
 				HistoryDescriptor.of(history).entries());
+	}
+
+	/**
+	 * Returns the address under which the cluster knows a node, such as
+	 * {@code 127.0.0.1:7946} for {@code localhost:7946}. Names of other machines are not
+	 * looked up, because each member would cost a query of DNS.
+	 * @param hosts the IP addresses of the host that was asked for
+	 */
+	private static NodeAddress knownAs(NodeAddress asked, List<String> hosts, ClusterState state,
+			List<HistoryEntry> history) {
+		Stream<String> present = Stream.concat(state.members().stream().map(Member::id), Stream.of(state.self()))
+			.map((id) -> id.address().toString());
+		List<String> known = Stream.concat(present, history.stream().map(HistoryEntry::node)).toList();
+		Stream<String> loopbackNames = Stream.of("localhost", "::1")
+			.filter((name) -> !Collections.disjoint(ipAddresses(name), hosts));
+		return Stream.of(Stream.of(asked.host()), hosts.stream(), loopbackNames)
+			.flatMap(Function.identity())
+			.map((host) -> new NodeAddress(host, asked.port()))
+			.filter((address) -> known.contains(address.toString()))
+			.min(Comparator.comparing((address) -> state.member(address).isEmpty()))
+			.orElse(asked);
 	}
 
 	private static String answer(NodeAddress address, ClusterState state, List<HistoryEntry> history,
@@ -130,6 +156,10 @@ record ExplanationDescriptor(@Harmless String address, boolean member, String an
 		int first = history.size();
 		while (first > 0 && explainsRemoval(history.get(first - 1))) {
 			first--;
+			if (HistoryEntryType.COMMAND.externalName().equals(history.get(first).type())) {
+				// Earlier commands were for something else, such as a job.
+				break;
+			}
 		}
 		return history.subList(Math.min(first, history.size() - 1), history.size());
 	}

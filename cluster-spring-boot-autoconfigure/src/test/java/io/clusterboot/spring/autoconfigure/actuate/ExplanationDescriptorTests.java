@@ -28,6 +28,7 @@ class ExplanationDescriptorTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			joined up unreachable downed removed | unreachable. downed. removed
 			unreachable reachable command removed | command. removed
+			command command downed removed | command. downed. removed
 			downed removed rejected | rejected
 			up of-a-later-version removed | removed
 			removed of-a-later-version | of-a-later-version
@@ -40,6 +41,17 @@ class ExplanationDescriptorTests {
 				FakeCluster.state(1, FakeCluster.member(7946, MemberStatus.UP)), history, List.of());
 		assertThat(explanation.answer()).isEqualTo("127.0.0.1:7947 is not a member. " + causes);
 		assertThat(explanation.history()).extracting(HistoryDescriptor.Entry::type).containsExactly(types.split(" "));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "localhost:7947, 127.0.0.1:7947, true", "127.0.0.1:7947, localhost:7947, true",
+			"localhost:7948, 127.0.0.1:7947, false", "127.0.0.2:7947, 127.0.0.1:7947, false" })
+	void findsAMemberUnderAnotherNameOfItsHost(String asked, String address, boolean found) {
+		Member member = Member.builder(FakeCluster.id(NodeAddress.parse(address))).status(MemberStatus.UP).build();
+		ExplanationDescriptor explanation = ExplanationDescriptor.of(NodeAddress.parse(asked),
+				FakeCluster.state(1, member), List.of(), List.of());
+		assertThat(explanation.member()).isEqualTo(found);
+		assertThat(explanation.answer()).contains(found ? address + " is a member" : asked + " is not a member");
 	}
 
 	@Test
