@@ -31,6 +31,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * A description of the handlers that the same members offer, for serialization to JSON.
  * They share one entry, so that the answer does not repeat the members for each handler.
+ * A member that lacks the role of an exchange method does not count for that method.
  * Tools rely on the names, so they must not change.
  *
  * @param handlers the handlers, sorted by name
@@ -50,19 +51,23 @@ record ServiceDescriptor(@Harmless List<Handler> handlers, @Harmless List<String
 		for (OfferList list : new HashSet<>(lists.values())) {
 			for (Handler handler : handlersIn(list)) {
 				Providers found = providers.computeIfAbsent(handler,
-						(first) -> new Providers(new HashSet<>(), new HashSet<>()));
+						(first) -> new Providers(new HashMap<>(), new HashMap<>()));
 				boolean waits = list.contains(Kind.SINGLETON, handler.name())
 						&& !list.contains(Kind.HANDLER, handler.name());
-				(waits ? found.waiting() : found.started()).add(list);
+				(waits ? found.waiting() : found.started()).put(list, list.details(Kind.ROLE, handler.name()));
 			}
 		}
 		Map<Providers, List<Handler>> groups = new LinkedHashMap<>();
 		providers.forEach((handler, found) -> groups.computeIfAbsent(found, (first) -> new ArrayList<>()).add(handler));
 		List<ServiceDescriptor> services = new ArrayList<>();
 		groups.forEach((found, handlers) -> services
-			.add(of(handlers, state, (member) -> found.started().contains(lists.get(member.id())),
-					(member) -> found.waiting().contains(lists.get(member.id())))));
+			.add(of(handlers, state, (member) -> hasRoles(member, found.started().get(lists.get(member.id()))),
+					(member) -> hasRoles(member, found.waiting().get(lists.get(member.id()))))));
 		return services;
+	}
+
+	private static boolean hasRoles(Member member, @Nullable List<String> roles) {
+		return roles != null && member.roles().containsAll(roles);
 	}
 
 	private static List<Handler> handlersIn(OfferList list) {
@@ -103,8 +108,8 @@ record ServiceDescriptor(@Harmless List<Handler> handlers, @Harmless List<String
 	record Handler(String name, String kind) {
 	}
 
-	/** The lists that have a handler. */
-	private record Providers(Set<OfferList> started, Set<OfferList> waiting) {
+	/** The lists that have a handler, each with the role that its callers demand. */
+	private record Providers(Map<OfferList, List<String>> started, Map<OfferList, List<String>> waiting) {
 	}
 
 	/** All applications and handlers that this node knows. It asks no member for them. */

@@ -85,6 +85,17 @@ class ServiceDescriptorTests {
 	}
 
 	@Test
+	void memberWithoutTheRoleOfAnExchangeMethodDoesNotCountForIt() {
+		Offer[] offers = { handler("a"), handler("b"), new Offer(Kind.ROLE, "b", "pricing"), handler("c"),
+				new Offer(Kind.ROLE, "c", "billing") };
+		add(next().roles("pricing"), offers);
+		add(next().roles("web"), offers);
+		assertThat(describe().services()).extracting(ServiceDescriptor::available)
+			.containsExactly(List.of("10.0.0.1:7946", "10.0.0.2:7946"), List.of("10.0.0.1:7946"), List.of());
+		assertThat(describe().services()).flatExtracting(ServiceDescriptor::unavailable).isEmpty();
+	}
+
+	@Test
 	void keepsAListenerWhoseNameOnlyResemblesThatOfAWorker() {
 		add(next(), handler("line#1"), new Offer(Kind.POOL, "a\n#2", "1"), handler("a\n#2#0"));
 		assertThat(describe().services().get(0).handlers()).containsExactly(new Handler("a\n#2", "pool"),

@@ -24,6 +24,12 @@ public record Offer(Kind kind, String name, String detail) {
 		 */
 		SINGLETON,
 
+		/**
+		 * The handler of an exchange method that is called only on members with a role.
+		 * The detail is that role.
+		 */
+		ROLE,
+
 		/** A job or a singleton. The detail identifies its code. */
 		JOB,
 

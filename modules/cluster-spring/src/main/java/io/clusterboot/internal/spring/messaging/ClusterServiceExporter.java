@@ -14,6 +14,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.offers.Offer;
 import io.clusterboot.internal.spring.messaging.ReactorReturnTypeAdapters.FluxAdapter;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.MessagingSettings;
@@ -102,6 +103,10 @@ public final class ClusterServiceExporter implements SmartInitializingSingleton,
 			ServiceMethod service = new ServiceMethod(type, method, this.codecs);
 			service.checkImplementation(bean);
 			Invocation invocation = (arguments) -> receiver.bind(method).invoke(arguments);
+			ExchangeSettings.role(type, method)
+				.ifPresent((role) -> NodeServices.of(this.cluster)
+					.offers()
+					.add(new Offer(Offer.Kind.ROLE, service.handlerName(), role)));
 			registry.register(type, method, service,
 					registration(service, invocation).withConcurrency(this.concurrency), () -> cancelStreams(service));
 		}

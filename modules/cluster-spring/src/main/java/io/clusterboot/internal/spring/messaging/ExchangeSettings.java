@@ -44,6 +44,16 @@ record ExchangeSettings(@Nullable String role, RoutingStrategy strategy, @Nullab
 			.findFirst();
 	}
 
+	/** Returns the role that callers demand; empty if none, or if a router chooses. */
+	static Optional<String> role(Class<?> type, Method method) {
+		List<ClusterExchange> levels = levels(type, method);
+		boolean routed = levels.stream()
+			.filter((level) -> !level.router().isEmpty() || level.strategy().length > 0)
+			.limit(1)
+			.anyMatch((level) -> !level.router().isEmpty());
+		return levels.stream().map(ClusterExchange::role).filter((role) -> !routed && !role.isEmpty()).findFirst();
+	}
+
 	static ClusterExchange annotationOf(Class<?> type) {
 		ClusterExchange exchange = AnnotatedElementUtils.findMergedAnnotation(type, ClusterExchange.class);
 		if (exchange == null || !type.isInterface()) {
