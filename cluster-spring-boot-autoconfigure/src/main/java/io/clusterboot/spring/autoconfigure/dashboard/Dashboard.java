@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
+import org.springframework.http.HttpStatus;
 import org.springframework.util.StringUtils;
 import org.springframework.web.util.HtmlUtils;
 
@@ -39,7 +40,7 @@ final class Dashboard {
 	private final boolean commands;
 
 	Dashboard(String endpointPath, boolean commands) {
-		this.paths = Pattern.compile(Pattern.quote(endpointPath) + "/dashboard(?:/([a-z]+\\.(?:css|js|svg)))?");
+		this.paths = Pattern.compile(Pattern.quote(endpointPath) + "/dashboard(?:/([a-z]+\\.(?:css|js|svg))?)?");
 		this.commands = commands;
 	}
 
@@ -49,6 +50,10 @@ final class Dashboard {
 		if (!method.equals("GET") || !matcher.matches()) {
 			return null;
 		}
+		if (path.endsWith("/")) {
+			// The links of the page are relative, and so is this one, for proxies.
+			return new Content(HttpStatus.FOUND, Map.of("Location", "../dashboard"), "");
+		}
 		String name = Objects.requireNonNullElse(matcher.group(1), "index.html");
 		Resource file = new ClassPathResource(name, Dashboard.class);
 		if (!file.exists()) {
@@ -57,7 +62,7 @@ final class Dashboard {
 		Map<String, String> headers = new HashMap<>(HEADERS);
 		headers.put("Content-Type", CONTENT_TYPES.get(StringUtils.getFilenameExtension(name)) + ";charset=UTF-8");
 		try {
-			return new Content(headers, file.getContentAsString(StandardCharsets.UTF_8)
+			return new Content(HttpStatus.OK, headers, file.getContentAsString(StandardCharsets.UTF_8)
 				.replace("@commands@", String.valueOf(this.commands)));
 		}
 		catch (IOException ex) {
@@ -65,7 +70,7 @@ final class Dashboard {
 		}
 	}
 
-	record Content(Map<String, String> headers, String text) {
+	record Content(HttpStatus status, Map<String, String> headers, String text) {
 
 		/**
 		 * Returns the body of the response.

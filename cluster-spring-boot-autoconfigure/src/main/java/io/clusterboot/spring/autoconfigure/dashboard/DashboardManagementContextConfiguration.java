@@ -89,6 +89,7 @@ class DashboardManagementContextConfiguration {
 					chain.doFilter(request, response);
 					return;
 				}
+				((HttpServletResponse) response).setStatus(content.status().value());
 				content.headers().forEach(((HttpServletResponse) response)::setHeader);
 				response.getOutputStream().write(content.body(request.getAttribute(SERVLET_TOKEN)));
 			};
@@ -113,6 +114,7 @@ class DashboardManagementContextConfiguration {
 					return chain.filter(exchange);
 				}
 				ServerHttpResponse response = exchange.getResponse();
+				response.setStatusCode(content.status());
 				response.getHeaders().setAll(content.headers());
 				Mono<Object> token = exchange.getAttributeOrDefault(REACTIVE_TOKEN, Mono.empty());
 				return response.writeWith(token.map(content::body)

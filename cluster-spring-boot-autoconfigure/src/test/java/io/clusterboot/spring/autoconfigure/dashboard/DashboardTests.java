@@ -44,6 +44,10 @@ class DashboardTests {
 				.orElseThrow()).startsWith("text/javascript");
 			assertThat(get(context, "management", "/manage/cluster/dashboard/Dashboard.class").statusCode())
 				.isEqualTo(404);
+			HttpResponse<String> withSlash = get(context, "management", "/manage/cluster/dashboard/");
+			assertThat(withSlash.statusCode()).isEqualTo(302);
+			assertThat(withSlash.uri().resolve(withSlash.headers().firstValue("Location").orElseThrow()))
+				.isEqualTo(page.uri());
 			assertThat(get(context, "server", "/manage/cluster/dashboard").statusCode()).isEqualTo(404);
 		}
 	}
