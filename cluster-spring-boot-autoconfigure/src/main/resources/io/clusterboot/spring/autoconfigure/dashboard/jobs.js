@@ -3,7 +3,7 @@
  */
 import { COMMANDS_ALLOWED, changeJob } from "./commands.js";
 import { read } from "./endpoint.js";
-import { TIME_FORMAT, code, drawItems, element, row } from "./panels.js";
+import { TIME_FORMAT, button, code, drawItems, element, row } from "./panels.js";
 
 /** There can be thousands of jobs. The filter finds the others. */
 const MAX_ROWS = 100;
@@ -13,39 +13,38 @@ const COLOUR_OF = { succeeded: "UP", running: "JOINING", failed: "DOWN", interru
 
 const byId = (id) => document.getElementById(id);
 
+/** Returns a label and a number for each state that is no fault, but in which jobs do not run as scheduled. */
+export function jobDoubts(jobs) {
+	return Object.entries({
+		"paused": (job) => job.paused && job.state !== "removed",
+		"without an owner": (job) => job.state === "no-owner",
+		"unreported": (job) => job.state === "unreported",
+	}).map(([label, applies]) => [label, jobs.filter(applies).length]).filter(([, number]) => number > 0);
+}
+
 export class JobList {
 
-	/** Whether the node has answered the last request. */
-	known = false;
 	#jobs = [];
 	#opened = null;
 	#onCommand;
 
-	/** @param onCommand is called when the node has accepted a command */
+	/** @param onCommand is called when the member has accepted a command */
 	constructor(onCommand) {
 		this.#onCommand = onCommand;
 		byId("job-actions").hidden = !COMMANDS_ALLOWED;
 		byId("job-filter").addEventListener("input", () => this.#drawTable());
 	}
 
-	/** The number of jobs that need attention. */
-	get troubled() {
-		return this.#jobs.filter((job) => job.problems.length > 0).length;
-	}
-
 	get size() {
 		return this.#jobs.length;
 	}
 
-	/** @param jobs all jobs; undefined if the node did not answer */
 	draw(jobs) {
-		this.known = Boolean(jobs);
-		this.#jobs = jobs?.toSorted((a, b) => rank(a) - rank(b)) ?? this.#jobs;
-		const [state, text] = jobs ? this.#summary() : ["open", "jobs unknown"];
+		this.#jobs = jobs.toSorted((a, b) => rank(a) - rank(b));
+		const [state, text] = this.#summary();
 		byId("job-summary").dataset.state = state;
 		drawItems(byId("job-summary"), text ? [text] : [], () => element("span", "", text));
 		byId("job-card").hidden = this.size === 0;
-		byId("job-card").toggleAttribute("data-stale", !jobs);
 		this.#drawTable();
 		if (byId("job").open) {
 			this.#refreshRuns();
@@ -55,14 +54,11 @@ export class JobList {
 	#summary() {
 		const jobs = this.#jobs.filter((job) => job.state !== "removed");
 		const all = (jobs.length === 1) ? "1 job" : `${jobs.length} jobs`;
-		if (this.troubled > 0) {
-			return ["failed", `${this.troubled} of ${all} ${(this.troubled === 1) ? "needs" : "need"} attention`];
+		const troubled = jobs.filter((job) => job.problems.length > 0).length;
+		if (troubled > 0) {
+			return ["failed", `${troubled} of ${all} ${(troubled === 1) ? "needs" : "need"} attention`];
 		}
-		const doubts = Object.entries({
-			"paused": (job) => job.paused,
-			"without an owner": (job) => job.state === "no-owner",
-			"unreported": (job) => job.state === "unreported",
-		}).filter(([, applies]) => jobs.some(applies)).map(([label, applies]) => `${jobs.filter(applies).length} ${label}`);
+		const doubts = jobDoubts(jobs).map(([label, number]) => `${number} ${label}`);
 		return [(doubts.length > 0) ? "open" : "agreed", (jobs.length > 0) ? [all, ...doubts].join(", ") : ""];
 	}
 
@@ -82,12 +78,10 @@ export class JobList {
 
 	#createRow({ id, name }) {
 		const open = Object.assign(element("button", "plain", ...breakable(name)), { onclick: () => this.#open(id, name) });
-		const actions = ["run", "pause", "resume"].map((operation) => {
-			const label = operation[0].toUpperCase() + operation.slice(1);
-			return Object.assign(element("button", "", label),
-				{ value: operation, ariaLabel: `${label} ${name}`, onclick: () => changeJob(operation, { id, name }, this.#onCommand) });
-		});
-		return row(open, cell(""), cell("Last run"), cell("Next run"), cell("Owner"), COMMANDS_ALLOWED ? element("td", "actions", ...actions) : "");
+		open.dataset.focus = `Open ${name}`;
+		const actions = ["Run", "Pause"].map((label) => Object.assign(
+			button(label, name, ({ target }) => changeJob(target.value, { id, name }, this.#onCommand)), { value: label.toLowerCase() }));
+		return row(open, cell(), cell(), cell(), cell(), COMMANDS_ALLOWED ? element("td", "actions", ...actions) : "");
 	}
 
 	#open(id, name) {
@@ -137,22 +131,25 @@ function fillRow(tableRow, job) {
 		return;
 	}
 	tableRow.shown = shown;
-	const [, state, last, next, owner] = tableRow.cells;
+	const [, state, last, next, owner, actions] = tableRow.cells;
 	const run = job.lastRun;
 	state.replaceChildren(...labels(job).map((label) => pill(...label)),
 		(job.state === "no-member" && job.role) ? element("div", "help", `needs the role ${job.role}`) : "");
 	last.replaceChildren(...(run ? [time(run.due), " ", pill(run.outcome, COLOUR_OF[run.outcome]), element("div", "help detail", run.detail ?? "")] : ["–"]));
 	next.replaceChildren(job.nextRun ? time(job.nextRun) : "–");
 	owner.replaceChildren(job.owner ? code(job.owner) : "–");
-	for (const button of tableRow.querySelectorAll(".actions button")) {
-		button.hidden = job.state === "removed" || button.value === (job.paused ? "pause" : "resume");
+	if (actions) {
+		// One button pauses and resumes, so that it keeps the focus.
+		const label = job.paused ? "Resume" : "Pause";
+		Object.assign(actions.lastElementChild, { textContent: label, value: label.toLowerCase(), ariaLabel: `${label} ${job.name}` });
+		[...actions.children].forEach((action) => action.hidden = job.state === "removed");
 	}
 }
 
 function runRow(run) {
 	return row(element("span", "", time(run.due), run.manual ? " (manual)" : ""),
-		cell("", pill(run.outcome, COLOUR_OF[run.outcome])), cell("Duration", duration(run.durationMillis)),
-		cell("Member", code(run.member)), element("td", "detail", run.detail ?? ""));
+		cell(pill(run.outcome, COLOUR_OF[run.outcome])), cell(duration(run.durationMillis)),
+		cell(code(run.member)), element("td", "detail", run.detail ?? ""));
 }
 
 function duration(millis) {
@@ -163,11 +160,8 @@ function duration(millis) {
 	return (millis < 10_000) ? `${millis} ms` : (seconds < 60) ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
 
-/** A narrow screen shows the label in place of the head of the table. */
-function cell(label, ...content) {
-	const created = element("td", "", ...content);
-	created.dataset.label = label;
-	return created;
+function cell(...content) {
+	return element("td", "", ...content);
 }
 
 /** Lets a long name wrap between its class, its method and its bean. */

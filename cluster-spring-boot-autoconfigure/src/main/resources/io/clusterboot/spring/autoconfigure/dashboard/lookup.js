@@ -1,14 +1,23 @@
 /**
- * Looks up one cache, lock or entity.
+ * Looks up one cache, lock or entity, and asks why a node is not a member.
  */
 import { HIDDEN, read } from "./endpoint.js";
-import { code, element, row } from "./panels.js";
+import { code, element, row, setText } from "./panels.js";
 
 const byId = (id) => document.getElementById(id);
 /** Web servers reject an encoded slash, and browsers resolve dots. */
 const segment = ({ value }) => [...new TextEncoder().encode(value)].map((byte) => `~${byte.toString(16).padStart(2, "0")}`).join("");
 
 let latest;
+
+export async function explain(event) {
+	event.preventDefault();
+	const address = byId("address").value.trim();
+	const invalid = `'${address}' is not an address. Enter a host and its cluster port, such as 10.0.0.5:7946`;
+	// Other texts could be the paths of other requests.
+	setText("answer", !/^[\w.:%[\]-]+:\d+$/.test(address) ? invalid
+		: await read(address, "why").then(({ answer }) => answer, (error) => (error.status === 400) ? invalid : error.message));
+}
 
 export async function lookUp(event) {
 	event.preventDefault();

@@ -9,9 +9,13 @@ const COLOUR_OF_ENTRY = {
 	"removed": "REMOVED", "unreachable": "DOWN", "reachable": "UP", "foreign-cluster": "DOWN", "rejected": "DOWN",
 	"ended": "LEAVING", "primary-gained": "UP", "primary-lost": "DOWN",
 };
-const ABSENCE = { "refuses": "refuses connections", "silent": "does not answer", "votes-elsewhere": "is in another group" };
+const ABSENCE = { "refuses": "refuses connections", "silent": "does not answer", "votes-elsewhere": "answers, but is not a member of this group" };
+/** The words of EvidenceText. */
+const EVIDENCE = { CRASHED: "its port refuses connections", UNREACHABLE: "it does not answer", LINK: "only some members can reach it" };
 /** A subscriber in a healthy cluster is up to about one second behind. */
-const FAR_BEHIND_SECONDS = 5;
+const FAR_BEHIND_MILLIS = 5_000;
+/** Each member with a range of entity ids holds a lock whose name has the type, the size and the member. */
+const RANGE_LOCK = /^clusterboot\.range\/(.+)\/(\d+)\/[^/]+$/;
 export const TIME_FORMAT = new Intl.DateTimeFormat([], { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit",
 	second: "2-digit", hourCycle: "h23" });
 
@@ -26,9 +30,35 @@ export function drawItems(parent, items, create, keyOf = JSON.stringify) {
 			next = next.nextElementSibling;
 		}
 		else {
-			parent.insertBefore(kept.get(key) ?? Object.assign(create(item), { key }), next);
+			parent.insertBefore(kept.get(key) ?? labelCells(Object.assign(create(item), { key }), parent), next);
 		}
 	}
+}
+
+/** A narrow screen shows the name of its column before each cell, in place of the head of the table. */
+function labelCells(child, parent) {
+	const columns = parent.parentElement.tHead?.rows[0].cells ?? [];
+	[...child.cells ?? []].forEach((cell, index) => {
+		if (columns[index] && cell.colSpan === 1 && !columns[index].hasAttribute("data-obvious")) {
+			cell.dataset.label = columns[index].textContent;
+		}
+	});
+	return child;
+}
+
+/** Leaves an unchanged text alone, so that screen readers do not repeat it. */
+export function setText(id, text) {
+	const target = document.getElementById(id);
+	if (target.textContent !== text) {
+		target.textContent = text;
+	}
+}
+
+/** Creates the button of a command, which keeps the focus when it is drawn again. */
+export function button(label, subject, onclick) {
+	const created = Object.assign(element("button", "", label), { ariaLabel: `${label} ${subject}`, onclick });
+	created.dataset.focus = created.ariaLabel;
+	return created;
 }
 
 /** Describes each seed node that is not in this group. The members no longer include it once it is removed. */
@@ -39,10 +69,11 @@ export function absentVoters({ voters, expiredVoters = [] }) {
 }
 
 /** Shows the votes that make a group primary, and the members whose settings differ. */
-export function drawVotes(list, { voters, expiredVoters = [], witness, settings }) {
+export function drawVotes(list, { clusterId, voters, expiredVoters = [], witness, settings }) {
 	const describe = ({ quorumMode, observers, seedNodes }) =>
 		`quorum mode ${quorumMode}, ${observers} observers, seed nodes: ${seedNodes.join(", ") || "none"}`;
 	const rows = [
+		["Cluster id", clusterId],
 		...voters.map(({ address, state, expiresAt }) =>
 			[address, state.replace("-", " ") + (expiresAt ? `, expires ${TIME_FORMAT.format(new Date(expiresAt))}` : "")]),
 		...expiredVoters.map(({ address, state }) => [address, `${state.replace("-", " ")}, expired`]),
@@ -58,7 +89,7 @@ export function drawDetails(title, list, member, selfAddress) {
 		return;
 	}
 	list.key = key;
-	title.textContent = (!member || member.self) ? "This node" : "Member";
+	title.textContent = !member ? "This node" : member.self ? "This member" : "Member";
 	if (!member) {
 		list.replaceChildren(...entry("Address", code(selfAddress)), ...entry("Status", "not a member of a cluster"));
 		return;
@@ -79,6 +110,7 @@ export function drawDetails(title, list, member, selfAddress) {
 export function drawMembers(body, members, selected) {
 	drawItems(body, members, (member) => {
 		const select = Object.assign(element("button", "code plain", member.address), { value: member.id });
+		select.dataset.focus = member.id;
 		const cells = [[member.application], [member.appVersion || "–"], [status(member)], [reachability(member)], [position(member)], roles(member)];
 		return row(select, ...cells.map((content) => element("td", "", ...content)));
 	});
@@ -87,9 +119,9 @@ export function drawMembers(body, members, selected) {
 
 /** Shows which member runs each singleton and holds each lock. */
 export function drawOwners(body, hint, { singletons, locks, keysWait }) {
-	const rows = [...(singletons ?? []).map((owned) => [owned, "singleton"]), ...(locks ?? []).map((owned) => [owned, "lock"])];
+	const rows = [...(singletons ?? []).map((owned) => [owned, "singleton"]), ...(locks ?? []).map(describeLock)];
 	drawItems(body, rows, ([owned, kind]) => {
-		const move = Object.assign(element("button", "", "Move"), { ariaLabel: `Move ${owned.name}`, onclick: () => moveSingleton(owned.name) });
+		const move = button("Move", owned.name, () => moveSingleton(owned.name));
 		return row(owned.name, element("td", "", kind), element("td", "", code(owned.owner)),
 			element("td", "", TIME_FORMAT.format(new Date(owned.since))), element("td", "number", code(String(owned.token))),
 			COMMANDS_ALLOWED ? element("td", "", (kind === "singleton") ? move : "") : "");
@@ -99,13 +131,20 @@ export function drawOwners(body, hint, { singletons, locks, keysWait }) {
 	hint.hidden = rows.length > 0;
 }
 
-/** Shows the totals of each topic, and nothing if this node has opened none. */
+function describeLock(lock) {
+	const [, type, size] = RANGE_LOCK.exec(lock.name) ?? [];
+	return type ? [{ ...lock, name: `${type}, ${size} ids` }, "range"] : [lock, "lock"];
+}
+
+export const isFarBehind = ({ behindMillis }) => behindMillis >= FAR_BEHIND_MILLIS;
+
+/** Shows the totals of each topic, and nothing if this member has opened none. */
 export function drawTopics(card, body, topics) {
 	card.hidden = topics.length === 0;
-	drawItems(body, topics.map(({ behindMillis, ...topic }) => ({ ...topic, behind: Math.floor(behindMillis / 1_000) })),
+	drawItems(body, topics.map((topic) => ({ ...topic, behindMillis: topic.behindMillis - topic.behindMillis % 1_000 })),
 		(topic) => row(topic.name, number(topic.published), number(topic.received), number(topic.gaps), number(topic.skipped),
 			number(topic.failed), number(topic.retainedBytes), number(topic.laggingMembers, topic.laggingMembers > 0),
-			number(topic.behind, topic.behind >= FAR_BEHIND_SECONDS, " s")));
+			number(topic.behindMillis / 1_000, isFarBehind(topic), " s")));
 }
 
 /** Shows each type of entities at each of its hosts, and nothing if the cluster has none. */
@@ -181,11 +220,11 @@ function reachability(member) {
 		return member.suspectedBy.length ? `yes, but not from ${member.suspectedBy.join(", ")}` : "yes";
 	}
 	const observers = member.observedBy.length && `reported by ${member.observedBy.join(", ")}`;
-	return element("span", "bad", ["no", member.evidence, observers].filter(Boolean).join(", "));
+	return element("span", "bad", ["no", EVIDENCE[member.evidence] ?? member.evidence, observers].filter(Boolean).join(", "));
 }
 
 function position(member) {
-	return [member.self && "this node", member.leader && "leader", member.oldest && "oldest"].filter(Boolean).join(", ") || "–";
+	return [member.self && "this member", member.leader && "leader", member.oldest && "oldest"].filter(Boolean).join(", ") || "–";
 }
 
 function roles(member) {
@@ -197,8 +236,9 @@ function roles(member) {
 export const isStandby = (member) => member?.metadata?.["clusterboot.standby"] === "true";
 
 function status(member) {
-	const created = element("span", "pill", member.status.replace("_", " ") + (isStandby(member) ? ", standby" : ""));
-	created.dataset.status = member.status;
+	const created = element("span", "pill",
+		member.reachable ? member.status.replace("_", " ") + (isStandby(member) ? ", standby" : "") : `unreachable (${member.status.replace("_", " ")})`);
+	created.dataset.status = member.reachable ? member.status : "DOWN";
 	return created;
 }
 

@@ -1,17 +1,23 @@
 /**
  * Draws the members as discs on a ring, and lines between them. The disc of a member is kept as long as the member
- * exists, so that changes are animated.
+ * exists, so that changes are animated. One unit of the picture is one pixel, so its texts have the same size on each
+ * screen.
  */
 
+import { isStandby } from "./panels.js";
 import { formatRate } from "./traffic.js";
 
 const SVG = "http://www.w3.org/2000/svg";
-const RADIUS = 250;
-const LINE_HEIGHT = 24;
+/** The measures of a label in the style sheet. */
+const LINE_HEIGHT = 18;
+const CHARACTER_WIDTH = 8.5;
 const FADE_MILLIS = 2_500;
+const MIN_PIXELS = 260;
+const MIN_WIDE_PIXELS = 640;
 
 // In a larger cluster there is no room for these parts.
-const MAX_MEMBERS_WITH_LABELS = 28;
+const MAX_MEMBERS_WITH_LABELS_BESIDE = 10;
+const MAX_MEMBERS_WITH_LABELS_BELOW = 4;
 const MAX_MEMBERS_WITH_LINKS = 12;
 const MAX_MEMBERS_WITH_RATES = 6;
 
@@ -21,22 +27,33 @@ const ARROW_KEYS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 export class Ring {
 
 	#nodes = new Map();
+	#picture;
 	#group;
 	#links;
 	#rates;
 	#onSelect;
+	#members = [];
+	#selected;
+	#traffic = [];
 
-	constructor(group, links, rates, onSelect) {
-		this.#group = group;
-		this.#links = links;
-		this.#rates = rates;
+	constructor(picture, onSelect) {
+		this.#picture = picture;
+		[this.#group, this.#links, this.#rates] = ["#nodes", "#links", "#rates"].map((id) => picture.querySelector(id));
 		this.#onSelect = onSelect;
+		addEventListener("resize", () => this.draw(this.#members, this.#selected));
 	}
 
 	draw(members, selected) {
-		const places = placesOnRing(members.length);
+		this.#members = members;
+		this.#selected = selected;
+		const layout = layOut(members, Math.max(MIN_PIXELS, this.#picture.clientWidth));
+		const places = placesOnRing(members.length, layout.radius);
 		const ids = new Set(members.map((member) => member.id));
-		this.#group.toggleAttribute("data-crowded", members.length > MAX_MEMBERS_WITH_LABELS);
+		set(this.#picture, { viewBox: `${-layout.width / 2} ${-layout.above} ${layout.width} ${layout.above + layout.below}`,
+			height: layout.above + layout.below });
+		set(this.#picture.querySelector(".orbit-line"), { r: layout.radius });
+		this.#picture.toggleAttribute("data-small", layout.radius < 140);
+		this.#group.toggleAttribute("data-crowded", layout.labels === "none");
 		for (const [id, node] of this.#nodes) {
 			if (!ids.has(id)) {
 				this.#nodes.delete(id);
@@ -46,10 +63,10 @@ export class Ring {
 		}
 		members.forEach((member, index) => {
 			const node = this.#nodes.get(member.id) ?? this.#create(member.id);
-			const key = JSON.stringify([member, index, members.length, member.id === selected]);
+			const key = JSON.stringify([member, index, layout, member.id === selected]);
 			if (node.key !== key) {
 				node.key = key;
-				update(node, member, places[index], members.length, selected);
+				update(node, member, places[index], layout, selected);
 			}
 			// The order of the elements is the tab order. An element that moves loses the focus, so move only those
 			// that are out of order.
@@ -57,7 +74,8 @@ export class Ring {
 				this.#group.insertBefore(node.group, this.#group.children[index] ?? null);
 			}
 		});
-		this.#drawLinks(members, places);
+		this.#drawLinks(members, places, layout);
+		this.drawTraffic(this.#traffic);
 	}
 
 	#create(id) {
@@ -88,8 +106,8 @@ export class Ring {
 		}
 	}
 
-	#drawLinks(members, places) {
-		const key = members.map((member) => member.id + member.reachable + member.suspectedBy).join();
+	#drawLinks(members, places, layout) {
+		const key = layout.radius + members.map((member) => member.id + member.reachable + member.suspectedBy).join();
 		if (this.#links.dataset.key === key) {
 			return;
 		}
@@ -107,7 +125,7 @@ export class Ring {
 				line.toggleAttribute("data-broken", suspected || !from.reachable || !to.reachable);
 				this.#links.prepend(line);
 			}
-			if (i !== j && members.length <= MAX_MEMBERS_WITH_RATES) {
+			if (i !== j && layout.labels === "beside" && members.length <= MAX_MEMBERS_WITH_RATES) {
 				this.#rates.append(rateLabel(from, to, places[i], places[j]));
 			}
 		}));
@@ -115,13 +133,14 @@ export class Ring {
 
 	/** Draws a line the broader the more messages two members send each other, and the rate of each at its end. */
 	drawTraffic(traffic) {
+		this.#traffic = traffic;
 		const rates = new Map(traffic.map(({ from, to, messagesPerSecond }) => [`${from} ${to}`, messagesPerSecond]));
 		const rate = (from, to) => rates.get(`${from} ${to}`) ?? 0;
 		for (const line of this.#links.querySelectorAll(".link")) {
 			const { from, to } = line.dataset;
 			const total = rate(from, to) + rate(to, from);
 			line.toggleAttribute("data-busy", total > 0);
-			line.style.strokeWidth = (total > 0) ? `${Math.min(14, 2 + 1.6 * Math.log2(1 + total))}px` : "";
+			line.style.strokeWidth = (total > 0) ? `${Math.min(10, 2 + 1.2 * Math.log2(1 + total))}px` : "";
 		}
 		for (const label of this.#rates.children) {
 			const sent = rate(label.dataset.from, label.dataset.to);
@@ -131,17 +150,51 @@ export class Ring {
 
 }
 
-function placesOnRing(count) {
+/**
+ * Chooses the sizes, and where the labels go. A few members have them "beside" their discs, or "below" and above them
+ * on a narrow screen. More members have only an address, which points away from the ring ("radial"), or "none".
+ */
+function layOut(members, width) {
+	const count = members.length;
+	const wide = width >= MIN_WIDE_PIXELS;
+	const discOn = (radius, largest) => Math.min(largest, radius * Math.sin(Math.PI / Math.max(count, 2)) * 0.7);
+	if (count <= (wide ? MAX_MEMBERS_WITH_LABELS_BESIDE : MAX_MEMBERS_WITH_LABELS_BELOW)) {
+		const radius = wide ? Math.min(170, width / 2 - 210) : Math.min(130, width / 2 - 50);
+		const disc = discOn(radius, wide ? 30 : 24);
+		// With one member or three, no disc is at the bottom.
+		const below = radius + ((count === 3 || count < 2) ? (wide ? 12 : 36) : disc + 3 * LINE_HEIGHT + 12);
+		return { width, radius, disc, above: radius + disc + 3 * LINE_HEIGHT + 24, below, labels: wide ? "beside" : "below", characters: wide ? 21 : 18 };
+	}
+	const longest = Math.max(...members.map(({ address }) => address.length));
+	const common = (wide && longest <= 16) ? [0, 0] : commonEnds(members.map(({ address }) => address));
+	const characters = Math.min(wide ? 16 : 7, longest - common[0] - common[1]);
+	const margin = characters * CHARACTER_WIDTH + (wide ? 44 : 26);
+	const radius = Math.min(220, width / 2 - margin);
+	if (2 * Math.PI * radius / count >= LINE_HEIGHT) {
+		return { width, radius, disc: discOn(radius, wide ? 26 : 14), above: radius + margin, below: radius + margin, labels: "radial", characters, common };
+	}
+	const bare = Math.min(260, width / 2 - 30);
+	return { width, radius: bare, disc: discOn(bare, 26), above: bare + 30, below: bare + 30, labels: "none" };
+}
+
+/** Returns how many characters at the start and at the end are the same in all addresses, in whole parts. */
+function commonEnds(addresses) {
+	const parts = addresses.map((address) => address.split(/(?<=[.:-])|(?=[.:-])/));
+	const shared = (lists) => lists[0].slice(0, Math.max(0, lists[0].findIndex((part, index) => lists.some((list) => list[index] !== part)))).join("").length;
+	return [shared(parts), shared(parts.map((list) => list.toReversed()))];
+}
+
+function placesOnRing(count, radius) {
 	return Array.from({ length: count }, (_, index) => {
 		const angle = -Math.PI / 2 + 2 * Math.PI * index / count;
 		const cos = Math.cos(angle);
 		const sin = Math.sin(angle);
-		return { cos, sin, x: Math.round(RADIUS * cos), y: Math.round(RADIUS * sin) };
+		return { cos, sin, degrees: angle * 180 / Math.PI, x: Math.round(radius * cos), y: Math.round(radius * sin) };
 	});
 }
 
-function update(node, member, place, count, selected) {
-	const radius = Math.max((member.reachable && member.status === "UP") ? 1.5 : 7, Math.min(42, RADIUS * Math.sin(Math.PI / Math.max(count, 2)) * 0.7));
+function update(node, member, place, layout, selected) {
+	const radius = Math.max((member.reachable && member.status === "UP" && !isStandby(member)) ? 1.5 : 6, layout.disc);
 	const { group } = node;
 	const description = describe(member);
 	group.style.transform = `translate(${place.x}px, ${place.y}px)`;
@@ -149,66 +202,68 @@ function update(node, member, place, count, selected) {
 	group.toggleAttribute("data-self", member.self);
 	group.toggleAttribute("data-leader", member.leader);
 	group.toggleAttribute("data-unreachable", !member.reachable);
+	group.toggleAttribute("data-standby", isStandby(member));
 	group.toggleAttribute("data-selected", member.id === selected);
 	group.setAttribute("tabindex", (member.id === selected) ? "0" : "-1");
 	group.setAttribute("aria-label", description);
 	node.title.textContent = description;
 	set(node.disc, { r: radius });
-	set(node.halo, { r: radius + 8 });
-	set(node.status, { "font-size": Math.min(17, radius * 0.44) });
-	node.status.textContent = (radius >= 20) ? SHORT_STATUS[member.status] : "";
+	set(node.halo, { r: radius + ((radius >= 20) ? 6 : 3) });
+	// The status of an unreachable member is only the last one that it had.
+	node.status.textContent = !member.reachable ? ((radius >= 8) ? "?" : "") : (radius < 22) ? ""
+		: (isStandby(member) && member.status === "UP") ? "STBY" : SHORT_STATUS[member.status];
+	// Radial labels take the room outside the ring.
+	const [crownX, crownY] = (layout.labels === "radial") ? [-place.cos * (radius + 16), -place.sin * (radius + 16) + 3] : [0, -radius - 14];
 	set(node.crown, { d: "M-24 -14 L-13 -4 L0 -22 L13 -4 L24 -14 L19 10 L-19 10 Z",
-		transform: `translate(0 ${-radius - 16}) scale(${Math.max(0.5, Math.min(1, radius / 30))})` });
-	drawLabels(node, member, place, radius, count <= MAX_MEMBERS_WITH_LABELS);
+		transform: `translate(${crownX} ${crownY}) scale(${Math.max(0.4, Math.min(0.7, radius / 40))})` });
+	drawLabels(node, member, place, radius, layout);
 }
 
-/** Writes the labels of a member outside the ring: at the side of its disc, or above or below it. */
-function drawLabels(node, member, place, radius, visible) {
-	node.address.textContent = visible ? shorten(member.address) : "";
-	node.roles.textContent = visible ? member.roles.join(" · ") : "";
-	node.warning.textContent = (visible && !member.reachable) ? unreachable(member) : "";
+function drawLabels(node, member, place, radius, { labels: style, characters, common: [start, end] = [0, 0], width }) {
+	const inFull = style === "beside" || style === "below";
+	node.address.textContent = (style === "none") ? "" : shorten(member.address.slice(start, member.address.length - end), characters);
+	node.roles.textContent = inFull ? shorten([isStandby(member) && "standby", ...member.roles].filter(Boolean).join(" · "), characters + 3) : "";
+	node.warning.textContent = (inFull && !member.reachable) ? "unreachable" : "";
 	const labels = [node.address, node.roles, node.warning].filter((label) => label.textContent);
 	const height = (labels.length - 1) * LINE_HEIGHT;
-	let x = 0;
-	let y = 6 - height / 2;
-	let anchor = "middle";
-	if (Math.abs(place.cos) > 0.35) {
-		x = Math.sign(place.cos) * (radius + 22);
-		anchor = (x > 0) ? "start" : "end";
+	const side = (place.cos < -0.01) ? -1 : 1;
+	let [x, y, anchor, transform] = [0, 0, (side > 0) ? "start" : "end", ""];
+	if (style === "radial") {
+		[x, y, transform] = [side * (radius + 9), 5, `rotate(${place.degrees + ((side > 0) ? 0 : 180)})`];
 	}
-	else if (place.sin < 0) {
-		y = -radius - (member.leader ? 52 : 22) - height;
+	else if (style === "beside" && Math.abs(place.cos) > 0.1) {
+		[x, y] = [side * (radius + 14), 5 - height / 2 + Math.max(0, place.sin - 0.6) * 60];
 	}
 	else {
-		y = radius + 34;
+		const room = width / 2 - Math.max(0, ...labels.map((label) => label.textContent.length)) * CHARACTER_WIDTH / 2;
+		x = Math.max(-room, Math.min(room, place.x)) - place.x;
+		y = (place.sin < -0.1) ? -radius - (member.leader ? 36 : 16) - height : radius + 24;
+		anchor = "middle";
 	}
-	labels.forEach((label, index) => set(label, { x, y: y + index * LINE_HEIGHT, "text-anchor": anchor }));
+	labels.forEach((label, index) => set(label, { x, y: y + index * LINE_HEIGHT, "text-anchor": anchor, transform }));
 }
 
 /** Places the rate near the sender, on the right side of the line to the receiver. */
 function rateLabel(from, to, start, end) {
 	const length = Math.hypot(end.x - start.x, end.y - start.y);
 	const along = { x: (end.x - start.x) / length, y: (end.y - start.y) / length };
-	const distance = Math.min(110, length * 0.3);
+	const distance = Math.min(76, length * 0.3);
 	return element("text", { class: "rate", "data-from": from.address, "data-to": to.address,
-		x: Math.round(start.x + along.x * distance - along.y * 18),
-		y: Math.round(start.y + along.y * distance + along.x * 18),
+		x: Math.round(start.x + along.x * distance - along.y * 12),
+		y: Math.round(start.y + along.y * distance + along.x * 12),
 		"text-anchor": Math.abs(along.y) < 0.3 ? "middle" : along.y < 0 ? "start" : "end" });
 }
 
 /** Describes a member for screen readers and the tooltip. */
 function describe(member) {
-	return [member.address, member.status.replace("_", " ").toLowerCase(), member.self && "this node", member.leader && "leader",
-		member.oldest && "oldest", !member.reachable && unreachable(member),
+	return [member.address, member.status.replace("_", " ").toLowerCase(), isStandby(member) && "standby", member.self && "this member", member.leader && "leader",
+		member.oldest && "oldest", !member.reachable && "unreachable",
 		member.roles.length ? `roles ${member.roles.join(" and ")}` : "no roles"].filter(Boolean).join(", ");
 }
 
-function unreachable(member) {
-	return member.evidence ? `unreachable: ${member.evidence}` : "unreachable";
-}
-
-function shorten(address) {
-	return (address.length <= 21) ? address : `${address.slice(0, 9)}…${address.slice(-11)}`;
+function shorten(text, length) {
+	const start = Math.floor((length - 1) / 2);
+	return (text.length <= length) ? text : `${text.slice(0, start)}…${text.slice(start + 1 - length)}`;
 }
 
 function fadeOut(group) {

@@ -45,17 +45,14 @@ function byVersion({ name, members }) {
 }
 
 function applicationRow({ name, version, members }) {
-	return row(name, element("td", "", version ?? "–"), share(members.filter(({ state }) => state === "up" || state === "standby").length, members.length),
+	return row(name, element("td", "", version ?? "–"), element("td", "", `${members.filter(({ state }) => state === "up" || state === "standby").length} of ${members.length}`),
 		memberCell(members.map(({ address, state, handlersKnown }) =>
 			[address, [state !== "up" && state, !handlersKnown && "handlers unknown"].filter(Boolean).join(", ")])));
 }
 
 function handlerRow({ name, kind, application, available, offering }) {
-	return row(name, element("td", "", kind), element("td", "", application), share(available, offering.length), memberCell(offering));
-}
-
-function share(part, total) {
-	return element("td", (part === 0) ? "bad" : "", `${part} of ${total}`);
+	return row(name, element("td", "", kind), element("td", "", application), element("td", (available === 0) ? "bad" : "", `${available} of ${offering.length}`),
+		(offering.length > 0) ? memberCell(offering) : element("td", "", "No member has the role that this handler needs."));
 }
 
 /** @param members pairs of an address and an optional remark */

@@ -1,6 +1,7 @@
 /**
- * Shows how many messages this node sends and receives.
+ * Shows how many messages this member sends and receives.
  */
+import { code, drawItems, element, row } from "./panels.js";
 
 const MAX_ROWS = 20;
 
@@ -26,23 +27,13 @@ export function withRates(totals) {
 export function drawTraffic(body, hint, traffic) {
 	hint.hidden = traffic.length > 0;
 	const busiest = new Set(traffic.toSorted((one, other) => other.messagesPerSecond - one.messagesPerSecond).slice(0, MAX_ROWS));
-	body.replaceChildren(...traffic.filter((total) => busiest.has(total)).map(({ from, to, messagesPerSecond, bytesPerSecond, messages }) => {
-		const row = document.createElement("tr");
-		row.append(cell("th", "code", from), cell("td", "code", to), cell("td", "number", formatRate(messagesPerSecond)),
-			cell("td", "number", formatRate(bytesPerSecond)), cell("td", "number", messages.toLocaleString("en")));
-		row.firstElementChild.scope = "row";
-		return row;
-	}));
+	const rows = traffic.filter((total) => busiest.has(total)).map(({ from, to, messagesPerSecond, bytesPerSecond, messages }) =>
+		[from, to, formatRate(messagesPerSecond), formatRate(bytesPerSecond), messages.toLocaleString("en")]);
+	drawItems(body, rows, ([from, to, ...figures]) =>
+		row(code(from), element("td", "", code(to)), ...figures.map((figure) => element("td", "number", figure))));
 }
 
 /** Formats a rate below 10 with one decimal place, and others without. */
 export function formatRate(rate) {
 	return (rate === 0 || rate >= 10) ? Math.round(rate).toLocaleString("en") : rate.toFixed(1);
-}
-
-function cell(name, className, text) {
-	const created = document.createElement(name);
-	created.className = className;
-	created.textContent = text;
-	return created;
 }

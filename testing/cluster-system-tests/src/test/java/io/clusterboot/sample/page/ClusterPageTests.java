@@ -161,7 +161,7 @@ class ClusterPageTests {
 		Page page = open();
 		assertThat(page.locator("#report strong")).hasText(markup);
 		assertThat(page.locator("#report p")).hasText(new String[] { "It is stale.", "Set a=b" });
-		assertThat(page.locator("#verdict")).containsText("1 item is local to each replica");
+		assertThat(page.locator("#verdict")).containsText("1 item is local to each member");
 		assertThat(new AxeBuilder(page).include("#report-card").analyze().getViolations()).isEmpty();
 	}
 
@@ -173,7 +173,7 @@ class ClusterPageTests {
 		assertThat(page.locator("#report strong")).hasText("sse:a (hint)");
 		assertThat(page.locator("#report-notes")).containsText("No item is open");
 		assertThat(page.locator("#report-notes")).containsText("The report cannot see");
-		assertThat(page.locator("#verdict")).not().containsText("local to each replica");
+		assertThat(page.locator("#verdict")).not().containsText("local to each member");
 	}
 
 	private static TopicStatistics topic(String name, int laggingMembers, long behindMillis) {
@@ -210,7 +210,7 @@ class ClusterPageTests {
 		assertThat(page.locator("#keys")).containsText(Pattern.compile("Jobs and locks wait.*7008.*take-over"));
 		assertThat(page.locator("#group")).hasAttribute("data-state", "failed");
 		assertThat(page.locator("#votes")).containsText("refuses, expired");
-		assertThat(page).hasTitle("shop: 3 of 3 up, 1 seed node missing, jobs and locks wait");
+		assertThat(page).hasTitle("shop: jobs and locks wait, 1 seed node is missing");
 		assertThat(page.locator("#verdict")).containsText("Something is wrong: jobs and locks wait");
 		page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-split.png")).setFullPage(true));
 		this.cluster.show(state.toBuilder().expiredVoters(List.of(absent)).build());
@@ -259,10 +259,11 @@ class ClusterPageTests {
 		this.cluster.publish();
 		Page page = open();
 		assertThat(page.locator("#nodes [data-unreachable]")).hasCount(1);
-		assertThat(node(page, 7003).locator(".warning")).hasText("unreachable: CRASHED");
+		assertThat(node(page, 7003).locator(".warning")).hasText("unreachable");
 		assertThat(page.locator("#agreement")).hasText("not agreed");
 		assertThat(page.locator("#blocked")).hasText("127.0.0.1:7003 is unreachable (CRASHED)");
-		assertThat(page.locator("#members tbody tr").nth(2)).containsText("no, CRASHED, reported by 127.0.0.1:7001");
+		assertThat(page.locator("#members tbody tr").nth(2))
+			.containsText("no, its port refuses connections, reported by 127.0.0.1:7001");
 		assertThat(page.locator("#count")).hasText("2 of 3 up");
 		assertThat(page.locator("#verdict")).hasText("Something is wrong: 1 unreachable member");
 	}
@@ -306,12 +307,15 @@ class ClusterPageTests {
 		Page page = open();
 		Locator rows = page.locator("#members tbody tr");
 		assertThat(rows).hasCount(3);
-		assertThat(rows.nth(0)).containsText("this node, leader, oldest");
+		assertThat(rows.nth(0)).containsText("this member, leader, oldest");
 		assertThat(rows.nth(1)).containsText("worker (leader)");
 		assertThat(page.getByRole(AriaRole.TABLE, new Page.GetByRoleOptions().setName("Members").setExact(true)))
 			.hasCount(1);
-		assertThat(page.getByRole(AriaRole.LISTITEM, new Page.GetByRoleOptions()
-			.setName(Pattern.compile("127\\.0\\.0\\.1:7001, up, this node, leader, .*")))).hasCount(1);
+		assertThat(
+				page.getByRole(AriaRole.LISTITEM,
+						new Page.GetByRoleOptions()
+							.setName(Pattern.compile("127\\.0\\.0\\.1:7001, up, this member, leader, .*"))))
+			.hasCount(1);
 	}
 
 	@Test

@@ -93,7 +93,7 @@ class EntityPageTests {
 			return page.locator("#verdict").textContent().contains("wait (the leases of former owners end in");
 		});
 		page.route("**/cluster", (route) -> route.fulfill(new FulfillOptions().setBody("no JSON")));
-		assertThat(page.locator("#verdict")).hasText("Unknown: this node does not answer");
+		assertThat(page.locator("#verdict")).containsText("Unknown: this page cannot read the state");
 	}
 
 	@Test

@@ -82,6 +82,10 @@ final class FakeCluster implements Cluster, NodeServices.Provider {
 		return member;
 	}
 
+	void removeAll() {
+		this.members.clear();
+	}
+
 	void notPrimary() {
 		this.primary = false;
 	}

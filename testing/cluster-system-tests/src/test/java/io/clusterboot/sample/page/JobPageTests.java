@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
-import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -94,12 +93,12 @@ class JobPageTests {
 		this.jobs.byName.put("import", new JobStatus("import", "import", "imoprter", "fixed delay 1h", State.NO_MEMBER,
 				false, true, null, null, List.of()));
 		assertThat(page.locator("#job-summary[data-state=failed]")).hasText("2 of 4 jobs need attention");
-		assertThat(page).hasTitle("shop: 2 of 2 up, jobs need attention");
-		assertThat(page.locator("#verdict")).hasText("Something is wrong: 2 jobs need attention");
+		assertThat(page).hasTitle("shop: 2 jobs need attention, 1 job is paused");
+		assertThat(page.locator("#verdict")).hasText("Something is wrong: 2 jobs need attention, 1 job is paused");
 		assertThat(rows(page)).containsText(new String[] { "java.io.IOException: <i>no disk</i>",
 				"no memberoverdueneeds the role imoprter", "paused", "succeeded" });
 		assertThat(rows(page).last()).isInViewport();
-		assertAccessible(page);
+		Pages.assertAccessible(page);
 		page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-jobs.png")));
 	}
 
@@ -112,7 +111,7 @@ class JobPageTests {
 		Locator runs = page.locator("#runs tbody tr");
 		assertThat(runs).hasCount(20);
 		assertThat(runs.first()).containsText("failed1 min 2 s127.0.0.1:7002java.io.IOException: <i>no disk</i>");
-		assertAccessible(page);
+		Pages.assertAccessible(page);
 		page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-runs.png")));
 		put(ODD_NAME, State.IDLE, false, Outcome.SUCCEEDED);
 		assertThat(runs.first()).containsText("succeeded");
@@ -188,13 +187,6 @@ class JobPageTests {
 
 	private static Locator rows(Page page) {
 		return page.locator("#jobs tbody tr");
-	}
-
-	private static void assertAccessible(Page page) {
-		assertThat(new AxeBuilder(page).analyze().getViolations())
-			.filteredOn((rule) -> List.of("serious", "critical").contains(rule.getImpact()))
-			.map((rule) -> rule.getId() + ": " + rule.getNodes().get(0).getHtml())
-			.isEmpty();
 	}
 
 	static class FakeJobs implements ClusterJobs {
