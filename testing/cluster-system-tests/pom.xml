@@ -121,6 +121,17 @@
 			<artifactId>spring-boot-starter-websocket</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<!-- For the dashboard. With the starter, each sample in a test would demand a login. -->
+		<dependency>
+			<groupId>org.springframework.security</groupId>
+			<artifactId>spring-security-config</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.security</groupId>
+			<artifactId>spring-security-web</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<dependency>
 			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-core</artifactId>
