@@ -9,7 +9,7 @@
 	</parent>
 	<artifactId>sample-app</artifactId>
 	<name>Sample Application</name>
-	<description>A sample application whose instances form a cluster</description>
+	<description>A sample application whose processes form a cluster</description>
 
 	<properties>
 		<spring-boot.run.skip>false</spring-boot.run.skip>

@@ -1,5 +1,5 @@
 /**
- * Posts lines to this node, and shows the lines that are posted to any node.
+ * Posts lines to this member, and shows the lines that are posted to any member.
  */
 
 const form = document.querySelector("#chat-form");

@@ -2,10 +2,11 @@
  * Requests quotes: one at a time, or 20 per second for different symbols.
  */
 
-import { call, serving } from "./nodes.js";
+import { call, failure, serving } from "./members.js";
 
 const INTERVAL_MILLIS = 50;
-const MAX_OPEN_REQUESTS = 8;
+/** A browser opens six connections to a member, and the other cards need some of them. */
+const MAX_OPEN_REQUESTS = 4;
 const SYMBOLS = ["ACME", "APERTURE", "BLUTH", "CYBERDYNE", "DUFF", "GLOBEX", "GRINGOTTS", "HOOLI", "INITECH", "MONARCH", "OSCORP",
 	"PIEDPIPER", "SIRIUS", "SOYLENT", "STARK", "TYRELL", "UMBRELLA", "VANDELAY", "WAYNE", "WONKA"];
 
@@ -41,20 +42,24 @@ class Quotes {
 
 	async #request(symbol, showQuote) {
 		this.#openRequests++;
+		const member = serving()[0];
 		try {
-			const response = await call(serving()[0], `/quotes/${encodeURIComponent(symbol)}`);
-			const answer = await response.json();
+			const response = await call(member, `/quotes/${encodeURIComponent(symbol)}`);
 			if (!response.ok) {
-				this.#show(`${answer.title}: ${answer.detail}`, true);
+				this.#show(await failure(member, response), true);
 				return;
 			}
+			const answer = await response.json();
 			this.#count(answer.servedBy);
 			if (showQuote) {
 				this.#show(`${answer.symbol} costs ${answer.price.toFixed(2)}, served by ${answer.servedBy}.`, false);
 			}
+			else if (this.#output.classList.contains("bad")) {
+				this.#show("", false);
+			}
 		}
-		catch (error) {
-			this.#show(`The node does not answer: ${error.message}`, true);
+		catch {
+			this.#show(await failure(member), true);
 		}
 		finally {
 			this.#openRequests--;
@@ -65,10 +70,7 @@ class Quotes {
 		this.#served.set(member, (this.#served.get(member) ?? 0) + 1);
 		this.#list.replaceChildren(...[...this.#served].sort().map(([address, count]) => {
 			const line = document.createElement("li");
-			const name = document.createElement("span");
-			name.className = "code";
-			name.textContent = address;
-			line.append(name, ": ", count === 1 ? "1 quote" : `${count.toLocaleString("en")} quotes`);
+			line.textContent = `${address}: ${count.toLocaleString("en")} ${count === 1 ? "quote" : "quotes"}`;
 			return line;
 		}));
 	}

@@ -8,22 +8,24 @@ import java.util.stream.Collectors;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.web.cors.CorsConfiguration;
-import org.springframework.web.filter.CorsFilter;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * Starts three nodes in one JVM. Each of them is a {@link SampleApplication} with its own
- * web server and cluster port. Only these nodes let their page stop and start a node.
+ * Starts three members in one JVM. Each member is a {@link SampleApplication} with its
+ * own web server and cluster port. Only this demo lets the page stop and start members.
  */
 public final class ThreeNodeDemo {
 
@@ -46,15 +48,15 @@ public final class ThreeNodeDemo {
 		while (!contexts.stream().allMatch(ThreeNodeDemo::seesAllNodes)) {
 			Thread.sleep(20);
 		}
-		logger.info("Three nodes are one cluster, {} ms after the start of the first\n{}",
+		logger.info("Three members are one cluster, {} ms after the start of the first\n{}",
 				Duration.ofNanos(System.nanoTime() - start).toMillis(),
 				NODES.stream().map(Node::toString).collect(Collectors.joining("\n")));
 	}
 
-	/** Starts a node, unless it runs. */
+	/** Starts a member, unless it is running. */
 	synchronized ConfigurableApplicationContext start(Node node) {
 		String seeds = this.nodes.stream().map(Node::address).collect(Collectors.joining(","));
-		// The first node would wait for the others, which start after it.
+		// The first member would wait for the other seed nodes, which start after it.
 		String formationTimeout = this.running.isEmpty() ? "1s" : "5s";
 		return this.running.computeIfAbsent(node,
 				(absent) -> new SpringApplicationBuilder(SampleApplication.class).profiles("tour")
@@ -68,35 +70,50 @@ public final class ThreeNodeDemo {
 							"--logging.pattern.console=%d{HH:mm:ss.SSS} %-5level %msg%n%wEx"));
 	}
 
-	/** Stops a node, unless it is the last one, which the page needs. */
+	/** Stops a member, unless it is the last one, which the page needs. */
 	private synchronized void stop(Node node) {
 		if (this.running.size() > 1 && this.running.containsKey(node)) {
 			this.running.remove(node).close();
 		}
 	}
 
-	/** The page may call each node, so that it outlives the one that has served it. */
 	private void addButtons(GenericApplicationContext context) {
-		List<String> origins = this.nodes.stream().map(Node::origin).toList();
-		CorsConfiguration cors = new CorsConfiguration().applyPermitDefaultValues();
-		cors.setAllowedOrigins(origins);
-		cors.addAllowedMethod("DELETE");
-		context.registerBean(CorsFilter.class, () -> new CorsFilter((request) -> cors));
+		Map<Integer, String> addresses = this.nodes.stream().collect(Collectors.toMap(Node::httpPort, Node::address));
 		RouterFunctions.Builder routes = RouterFunctions.route()
-			.GET("/demo", (request) -> ServerResponse.ok().body(origins));
+			.GET("/demo", (request) -> ServerResponse.ok().body(addresses));
 		for (Node node : this.nodes) {
 			routes.POST("/demo/" + node.httpPort() + "/start", (request) -> press(request, () -> start(node)));
 			routes.POST("/demo/" + node.httpPort() + "/stop", (request) -> press(request, () -> stop(node)));
 		}
 		context.registerBean(RouterFunction.class, routes::build);
+		context.registerBean(Filter.class, this::ownPagesOnly);
+	}
+
+	/**
+	 * Refuses the requests of other sites, also to the actuator, which accepts commands
+	 * in the demo. CORS alone would admit a site whose name resolves to this machine.
+	 */
+	private Filter ownPagesOnly() {
+		return (request, response, chain) -> {
+			String origin = ((HttpServletRequest) request).getHeader("Origin");
+			if (origin == null || isOwnPage(origin) || origin.equals("http://127.0.0.1:" + request.getLocalPort())) {
+				chain.doFilter(request, response);
+			}
+			else {
+				((HttpServletResponse) response).setStatus(HttpServletResponse.SC_FORBIDDEN);
+			}
+		};
+	}
+
+	private boolean isOwnPage(@Nullable String origin) {
+		return this.nodes.stream().anyMatch((node) -> node.origin().equals(origin));
 	}
 
 	private ServerResponse press(ServerRequest request, Runnable action) {
-		// CORS alone would admit a site whose name resolves to this machine.
-		if (this.nodes.stream().noneMatch((node) -> node.origin().equals(request.headers().firstHeader("Origin")))) {
+		if (!isOwnPage(request.headers().firstHeader("Origin"))) {
 			return ServerResponse.status(403).build();
 		}
-		// A node that stops waits for its requests, and its class loader ends with it.
+		// A member that stops waits for its requests, and its class loader ends with it.
 		Thread thread = new Thread(action, "demo-button");
 		thread.setContextClassLoader(ThreeNodeDemo.class.getClassLoader());
 		thread.start();

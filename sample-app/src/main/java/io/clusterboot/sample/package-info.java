@@ -1,5 +1,5 @@
 /**
- * A sample application whose instances form a cluster.
+ * A sample application whose processes form a cluster.
  */
 @NullMarked
 package io.clusterboot.sample;

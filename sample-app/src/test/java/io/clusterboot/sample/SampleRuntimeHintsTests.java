@@ -23,7 +23,7 @@ import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.refl
 import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.resource;
 
 /**
- * Tests that a native image of the sample can call its services and listeners.
+ * Tests that a native image of the sample can call its exchange interface and listeners.
  */
 @Tag("slow")
 class SampleRuntimeHintsTests {

@@ -29,7 +29,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter.SseEventBuilder;
 
 /**
- * Sends the lines that a browser posts on any node to the browsers of all nodes.
+ * Sends the lines that a browser posts to any member to the browsers of all members.
  */
 @RestController
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)

@@ -1,5 +1,5 @@
 /**
- * A chat between the browsers of all nodes, with a topic and server-sent events.
+ * A chat between the browsers of all members, with a topic and server-sent events.
  */
 @NullMarked
 package io.clusterboot.sample.chat;

@@ -43,7 +43,7 @@ class TrafficController {
 			.withTimeout(TIMEOUT)
 			.gather("traffic", "", TRAFFIC_LIST)
 			.thenApply((gathered) -> gathered.answers().values().stream().flatMap(List::stream).toList())
-			// It fails if this node is not in a cluster.
+			// The request fails if this node is not a member.
 			.exceptionally((ex) -> List.of());
 	}
 

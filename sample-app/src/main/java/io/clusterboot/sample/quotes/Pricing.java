@@ -6,8 +6,8 @@ import io.clusterboot.spring.RoutingKey;
 
 /**
  * Returns prices. Each call goes to a member with the role {@code pricing}, and calls for
- * the same symbol go to the same one. If that member is lost during a call, another one
- * is called.
+ * the same symbol go to the same member. If that member is lost during a call, the call
+ * is retried on another member.
  */
 @ClusterExchange(role = "pricing", strategy = RoutingStrategy.CONSISTENT_HASH, idempotent = true)
 public interface Pricing {

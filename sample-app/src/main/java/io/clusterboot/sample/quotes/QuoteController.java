@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Returns quotes on any node. The call goes to a member with the role {@code pricing}.
+ * Returns quotes on any member. The call goes to a member with the role {@code pricing}.
  */
 @RestController
 class QuoteController {

@@ -1,5 +1,5 @@
 /**
- * A service that runs on the members with the role {@code pricing}.
+ * An exchange interface that the members with the role {@code pricing} serve.
  */
 @NullMarked
 package io.clusterboot.sample.quotes;

@@ -14,8 +14,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Logs the number of members. The job runs on one member, and moves to another one when
- * this member stops.
+ * Logs the number of members. The job runs on one member, and moves to another member
+ * when its owner stops.
  */
 @Component
 class MemberReport {

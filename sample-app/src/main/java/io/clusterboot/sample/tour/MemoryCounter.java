@@ -5,7 +5,10 @@ import io.clusterboot.spring.ClusterEntity;
 
 import org.springframework.context.annotation.Profile;
 
-/** Counts without a lock. It has no database, so it begins anew when it moves. */
+/**
+ * Counts without a lock. The sample has no database, so a counter restarts from zero when
+ * it moves to another member.
+ */
 @Profile("tour")
 @ClusterEntity(Counter.class)
 class MemoryCounter implements Counter {

@@ -3,9 +3,9 @@ package io.clusterboot.sample.tour;
 import java.time.Duration;
 import java.time.Instant;
 
+import io.clusterboot.ClusterException;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
-import io.clusterboot.ownership.LockNotAcquiredException;
 import io.clusterboot.spring.ClusterEntities;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
@@ -14,8 +14,11 @@ import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.Profile;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -52,9 +55,6 @@ class TourController {
 			Thread.sleep(2000);
 			return "held the lock with token " + lock.token();
 		}
-		catch (LockNotAcquiredException ex) {
-			return "did not get the lock. " + ex.getMessage();
-		}
 	}
 
 	@GetMapping("/tour/cache")
@@ -77,7 +77,14 @@ class TourController {
 	@PostMapping("/tour/limit")
 	ResponseEntity<String> limit() {
 		boolean admitted = this.buckets.getProxy("tour", () -> LIMIT).tryConsume(1);
-		return admitted ? ResponseEntity.ok("admitted it") : ResponseEntity.status(429).body("refused it");
+		return admitted ? ResponseEntity.ok("admitted the request")
+				: ResponseEntity.status(429).body("refused the request");
+	}
+
+	/** Tells the page why a lock or an entity is not available, as without a leader. */
+	@ExceptionHandler
+	ProblemDetail onFailure(ClusterException ex) {
+		return ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, ex.getMessage());
 	}
 
 }

@@ -7,7 +7,7 @@ import io.clusterboot.spring.ClusterEntity;
 import org.springframework.context.annotation.Profile;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** An entity that is always on: each listed id works on one node, without any call. */
+/** An entity that is always on: each listed id works on one member, without a call. */
 @Profile("tour")
 @ClusterEntity(ids = "workerIds")
 class Worker implements EntityLifecycle, AutoCloseable {

@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists the workers of the cluster, and tells the page which ones run on this node. */
+/** Lists the workers of the cluster, and tells the page which run on this member. */
 @Profile("tour")
 @RestController
 class WorkerController {

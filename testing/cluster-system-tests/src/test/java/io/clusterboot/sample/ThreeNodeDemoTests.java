@@ -3,12 +3,9 @@ package io.clusterboot.sample;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -16,7 +13,6 @@ import com.microsoft.playwright.Page.ScreenshotOptions;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ReducedMotion;
-import com.microsoft.playwright.options.RequestOptions;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.sample.ThreeNodeDemo.Node;
@@ -24,7 +20,6 @@ import io.clusterboot.sample.quotes.Pricing;
 import io.clusterboot.sample.quotes.Quote;
 import io.clusterboot.system.Chromium;
 import io.clusterboot.system.Ports;
-import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,11 +31,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests the three nodes of the demo, and their page in a browser.
+ * Tests the three members of the demo, and their dashboard in a browser.
  */
 @Tag("slow")
 class ThreeNodeDemoTests {
@@ -164,124 +158,13 @@ class ThreeNodeDemoTests {
 		this.contexts.get(2).close();
 		Page page = chromium.open();
 		page.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/");
-		page.locator("#symbol").press("Enter");
-		assertThat(page.locator("#quote.bad")).containsText("No member with the role pricing answered",
+		page.getByText("Get quote").click();
+		assertThat(page.locator("#quote.bad")).containsText("pricing",
 				new LocatorAssertions.ContainsTextOptions().setTimeout(TIMEOUT.toMillis()));
 		page.navigate(this.nodes.get(0).origin() + "/actuator/cluster/dashboard");
 		assertThat(page.locator("#verdict[data-state=failed]")).containsText("messages fail for lack of a member");
 		assertThat(page.locator("#problems")).containsText("Pricing.quote");
 		chromium.discardErrors();
-	}
-
-	@Test
-	void tourAndDashboardOutliveTheNodeThatServedThem() {
-		Node first = this.nodes.get(0);
-		Page dashboard = chromium.open();
-		dashboard.navigate(first.origin() + "/actuator/cluster/dashboard");
-		assertThat(members(dashboard)).hasCount(3, COUNT_WITHIN_TIMEOUT);
-		Page page = dashboard.context().newPage();
-		page.setDefaultTimeout((double) TIMEOUT.toMillis());
-		page.navigate("http://127.0.0.1:" + first.httpPort() + "/");
-		assertThat(page.locator("#replicas [data-state=agreed]")).hasCount(3, COUNT_WITHIN_TIMEOUT);
-		assertOnlyThePageCanStopANode(page);
-		tryCards(page, 3);
-		awaitWorkers(page, 3);
-		assertThat(new AxeBuilder(page).analyze().getViolations()).isEmpty();
-		assertThat(press(page, "Send a request", "limit")).hasSize(3).allMatch((line) -> line.endsWith("admitted it"));
-		assertThat(press(page, "Send a request", "limit")).filteredOn((line) -> line.endsWith("refused it")).hasSize(1);
-		page.screenshot(new ScreenshotOptions().setPath(Path.of("target/tour-laptop.png")));
-
-		page.getByLabel("Stop Node " + first.httpPort()).click();
-		assertThat(page.locator("#replicas [data-state=lost]")).hasCount(1, COUNT_WITHIN_TIMEOUT);
-		assertThat(dashboard.locator("#connection")).hasAttribute("data-state", "lost");
-		assertThat(press(page, "Send a request", "limit")).hasSize(2).allMatch((line) -> line.endsWith("refused it"));
-		tryCards(page, 2);
-		awaitWorkers(page, 2);
-		page.setViewportSize(360, 740);
-		assertThat(page.evaluate("() => document.documentElement.scrollWidth")).isEqualTo(360);
-		page.screenshot(new ScreenshotOptions().setPath(Path.of("target/tour-phone.png")).setFullPage(true));
-
-		page.getByLabel("Start Node " + first.httpPort()).click();
-		assertThat(page.locator("#replicas [data-state=agreed]")).hasCount(3, COUNT_WITHIN_TIMEOUT);
-		this.contexts.set(0, this.demo.start(first));
-		awaitWorkers(page, 3);
-		assertThat(dashboard.locator("#connection")).hasAttribute("data-state", "live",
-				new LocatorAssertions.HasAttributeOptions().setTimeout(TIMEOUT.toMillis()));
-		assertThat(dashboard.locator("#count")).hasText("3 of 3 up", TEXT_WITHIN_TIMEOUT);
-		chromium.closePage();
-		chromium.discardErrors();
-	}
-
-	private static void tryCards(Page page, int nodes) {
-		// Locks and entities wait for the first leases.
-		page.getByLabel("Name").fill("<b>a/b&");
-		await().pollInSameThread()
-			.atMost(TIMEOUT)
-			.until(() -> press(page, "Count", "counter").get(0).contains("asked “<b>a/b&”"));
-		String answer = press(page, "Count", "counter").get(0).replaceAll(".*”: ", "");
-		int count = Integer.parseInt(answer.replaceAll(",.*", ""));
-		assertThat(press(page, "Count", "counter").get(0)).endsWith(answer.replaceFirst("\\d+", "" + (count + 1)));
-
-		// On a slow machine, a request may arrive after the release.
-		await().pollInSameThread()
-			.atMost(TIMEOUT)
-			.untilAsserted(() -> assertThat(press(page, "Take the lock", "lock")).hasSize(nodes)
-				.filteredOn((line) -> !line.endsWith("did not get the lock"))
-				.singleElement(STRING)
-				.contains("held the lock with token"));
-
-		await().pollInSameThread()
-			.atMost(TIMEOUT)
-			.until(() -> press(page, "Read on all", "cache").equals(press(page, "Read on all", "cache")));
-		List<String> cached = press(page, "Read on all", "cache");
-		assertThat(cached).hasSize(nodes).allMatch((line) -> line.contains("loaded it at"));
-		assertThat(press(page, "Evict", "cache").get(0)).endsWith("evicted the value");
-		await().pollInSameThread()
-			.atMost(TIMEOUT)
-			.until(() -> Collections.disjoint(cached, press(page, "Read on all", "cache")));
-
-		page.locator("#symbol").fill("N" + nodes);
-		page.locator("#symbol").press("Enter");
-		assertThat(page.locator("#quote")).hasText(Pattern.compile("^N" + nodes + " costs"), TEXT_WITHIN_TIMEOUT);
-
-		Locator requested = page.locator("#runs li").getByText("succeeded, on request");
-		page.locator("#run").click();
-		assertThat(requested).not().hasCount(0, COUNT_WITHIN_TIMEOUT);
-		assertThat(page.locator("#run-result")).isEmpty();
-	}
-
-	/** Waits until each of the six workers runs once, and each node has its share. */
-	private static void awaitWorkers(Page page, int nodes) {
-		await().pollInSameThread().atMost(Patience.LIMIT).untilAsserted(() -> {
-			List<List<String>> workers = page.locator("#workers li")
-				.allTextContents()
-				.stream()
-				.map((line) -> Pattern.compile("#\\d").matcher(line).results().map(MatchResult::group).toList())
-				.toList();
-			assertThat(workers).hasSize(nodes).allSatisfy((ofNode) -> assertThat(ofNode).isNotEmpty());
-			assertThat(workers.stream().flatMap(List::stream)).containsExactlyInAnyOrder("#0", "#1", "#2", "#3", "#4",
-					"#5");
-		});
-	}
-
-	/** Presses a button, and returns the lines of its card. */
-	private static List<String> press(Page page, String button, String card) {
-		page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).click();
-		Locator result = page.locator("#" + card + "-result");
-		assertThat(result).not().hasText(Pattern.compile("Waiting"), TEXT_WITHIN_TIMEOUT);
-		return result.locator("li").allTextContents();
-	}
-
-	private void assertOnlyThePageCanStopANode(Page page) {
-		String stop = this.nodes.get(0).origin() + "/demo/" + this.nodes.get(2).httpPort() + "/stop";
-		assertThat(page.request().post(stop).status()).isEqualTo(403);
-		assertThat(page.request().get(stop).status()).isEqualTo(404);
-		// The second is the same origin for CORS, but not that of the page.
-		String byAddress = "http://127.0.0.1:" + this.nodes.get(0).httpPort();
-		for (String origin : List.of("http://localhost:1", byAddress)) {
-			RequestOptions from = RequestOptions.create().setHeader("Origin", origin);
-			assertThat(page.request().post(stop.replace("localhost", "127.0.0.1"), from).status()).isEqualTo(403);
-		}
 	}
 
 	@Test

@@ -76,6 +76,10 @@ class ChatPageTests {
 		assertThat(two.locator("#lines li")).hasText(new String[] { "<b>hello</b>" }, SOON);
 		send(two, "Grüße");
 		assertThat(one.locator("#lines li")).hasText(new String[] { "<b>hello</b>", "Grüße" }, SOON);
+		one.setViewportSize(390, 740);
+		send(two, "x".repeat(1000));
+		assertThat(one.locator("#lines li").last()).hasText("x".repeat(1000), SOON);
+		assertThat(one.evaluate("() => document.documentElement.scrollWidth")).isEqualTo(390);
 
 		long start = System.nanoTime();
 		this.second.close();
