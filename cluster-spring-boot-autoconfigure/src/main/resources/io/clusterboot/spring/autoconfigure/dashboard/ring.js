@@ -247,7 +247,7 @@ function drawLabels(node, member, place, radius, { labels: style, characters, co
 function rateLabel(from, to, start, end) {
 	const length = Math.hypot(end.x - start.x, end.y - start.y);
 	const along = { x: (end.x - start.x) / length, y: (end.y - start.y) / length };
-	const distance = Math.min(76, length * 0.3);
+	const distance = Math.min(60, length * 0.3);
 	return element("text", { class: "rate", "data-from": from.address, "data-to": to.address,
 		x: Math.round(start.x + along.x * distance - along.y * 12),
 		y: Math.round(start.y + along.y * distance + along.x * 12),
