@@ -205,8 +205,8 @@ final class EntityCaller {
 				return "it has waited for an earlier call of the same thread or entity";
 			}
 			if (this.host != null) {
-				return "no host has taken the call. The last choice, " + this.host.address()
-						+ ", has no lease from a leader, drains, accepts no connection, or names a holder that this member cannot reach";
+				return "no member has accepted the call. The last member that was tried, " + this.host.address()
+						+ ", has no lease from a leader, is draining, accepts no connection, or refers to an owner that this member cannot reach";
 			}
 			return hosts().all().isEmpty() ? "no member hosts that type"
 					: "no host of that type is reachable and UP, or all are on standby";
