@@ -118,8 +118,8 @@ class ThreeNodeDemoTests {
 	@Test
 	@Tag(WITHOUT_CACHE)
 	void showsTheTrafficOfQuotes() {
-		Page page = chromium.open(new NewContextOptions().setViewportSize(1440, 1490)
-			.setDeviceScaleFactor(1)
+		Page page = chromium.open(new NewContextOptions().setViewportSize(1280, 820)
+			.setDeviceScaleFactor(1.5)
 			.setReducedMotion(ReducedMotion.REDUCE));
 		page.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/actuator/cluster/dashboard");
 		assertThat(members(page)).hasCount(3, COUNT_WITHIN_TIMEOUT);
