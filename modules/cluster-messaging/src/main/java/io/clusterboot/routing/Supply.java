@@ -65,7 +65,7 @@ record Supply(long version, Map<NodeId, Offered> handler, Form form) {
 		/** Each member that has it serves it. */
 		ANY_MEMBER,
 
-		/** It moves with a singleton, and no member has it during a hand-over. */
+		/** The handler moves with a singleton, and is missing during a hand-over. */
 		SINGLETON,
 
 		/**

@@ -144,7 +144,7 @@ final class Report {
 		return text(problem, "member") + ": " + (message.equals(HIDDEN) ? text(problem, "type") + ": " : "") + message;
 	}
 
-	/** They do not fail the status, as a script must be able to deploy their remedy. */
+	/** Conflicts do not fail the status, so that a script can deploy their remedy. */
 	static List<String> nameConflicts(List<JsonObject> clusters) {
 		return clusters.stream()
 			.filter((cluster) -> cluster.get("nameConflicts") instanceof JsonArray)

@@ -79,7 +79,7 @@ class MixedGrpcFailureAnalyzer extends AbstractFailureAnalyzer<LinkageError> {
 		return frames.length > 0 && Stream.of(prefixes).anyMatch(frames[0].getClassName()::startsWith);
 	}
 
-	/** It reads the names of the jars, because their classes may fail to load. */
+	/** Reads the names of the jars, because their classes may fail to load. */
 	private static SortedMap<Version, Set<String>> partsByVersion() {
 		SortedMap<Version, Set<String>> parts = new TreeMap<>();
 		ClassLoader loader = Objects.requireNonNull(ClassUtils.getDefaultClassLoader());

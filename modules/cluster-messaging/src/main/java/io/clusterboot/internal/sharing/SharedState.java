@@ -110,7 +110,10 @@ public final class SharedState<T> implements AutoCloseable {
 		}
 	}
 
-	/** It asks, because a tell is a dead letter at a member without the feature. */
+	/**
+	 * Sends the value as an ask, because a member without the feature would log a one-way
+	 * message as a dead letter.
+	 */
 	private void send(T value) {
 		ClusterState state = this.cluster.state();
 		for (Member member : state.members()) {

@@ -61,7 +61,7 @@ public final class TestClusterAssert extends AbstractAssert<TestClusterAssert, T
 		return this;
 	}
 
-	/** It has no loads, which change at any time and need no agreement. */
+	/** Omits the loads, which change at any time and need no agreement. */
 	static List<Object> view(ClusterState state) {
 		NodeId leader = state.leader();
 		return List.of(String.valueOf(state.clusterId()), String.valueOf(leader),
