@@ -180,7 +180,8 @@ final class Report {
 				+ switch (text(voter, "state")) {
 					case "refuses" -> "it refuses connections";
 					case "silent" -> "it does not answer";
-					case "votes-elsewhere" -> "it answers, but is not a member of that group";
+					case "votes-elsewhere" ->
+						"it answers, but is not a member of that group. Restart it if it has left";
 					default -> text(voter, "state");
 				};
 	}

@@ -25,7 +25,7 @@ export function warningsFor(operation, address, sources) {
 	const restart = (operation === "down") ? `when ${address} has joined again` : `when you restart the application at ${address}`;
 	if (operation !== "standby" && endsQuorum(operation, address, cluster)) {
 		return [`All jobs, locks and entities of the cluster will stop, because the other members have no quorum without the vote of ${address}.`,
-			`They resume ${restart}, or when another missing voter is back. To continue without the missing seed nodes, end their processes and use Take over, which this page will then offer.`];
+			`They resume ${restart}, provided that no other voter is missing. Restart each seed node that has left, even if its process still runs. To continue without the missing seed nodes, end their processes and use Take over, which this page will then offer.`];
 	}
 	const stopped = isActive(member) ? lastFor(member, cluster, jobs?.jobs ?? [], services?.services ?? []) : [];
 	const remedy = `This work resumes ${(operation === "standby") ? "when you press Activate for this member" : restart}, or when you start or activate another member that can run it.`;

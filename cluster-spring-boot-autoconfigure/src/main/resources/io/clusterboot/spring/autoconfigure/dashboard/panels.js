@@ -75,8 +75,8 @@ export function drawVotes(list, { clusterId, voters, expiredVoters = [], witness
 	const rows = [
 		["Cluster id", clusterId],
 		...voters.map(({ address, state, expiresAt }) =>
-			[address, state.replace("-", " ") + (expiresAt ? `, expires ${TIME_FORMAT.format(new Date(expiresAt))}` : "")]),
-		...expiredVoters.map(({ address, state }) => [address, `${state.replace("-", " ")}, expired`]),
+			[address, (ABSENCE[state] ?? state.replace("-", " ")) + (expiresAt ? `, expires ${TIME_FORMAT.format(new Date(expiresAt))}` : "")]),
+		...expiredVoters.map(({ address, state }) => [address, `${ABSENCE[state] ?? state}, expired`]),
 		["Witness", witness?.replace("-", " ")],
 		["In force", settings.inForce && describe(settings.inForce)],
 		...Object.entries(settings.wanted).map(([address, wanted]) => [address, `differs: ${describe(wanted)}`])];

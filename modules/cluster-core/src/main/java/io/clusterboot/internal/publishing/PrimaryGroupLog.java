@@ -226,7 +226,7 @@ final class PrimaryGroupLog {
 		this.logger.atLevel(refused ? Level.WARN : Level.ERROR)
 			.log("This group takes over: {} {} {} for {}. If {} still running, two groups have a leader now: "
 					+ "stop {}, or restore the connection", nodes, one ? "has" : "have",
-					refused ? "refused connections" : "been silent", timeSince(since), one ? "it is" : "they are",
+					refused ? "refused connections" : "been missing", timeSince(since), one ? "it is" : "they are",
 					one ? "it" : "them");
 	}
 
@@ -330,7 +330,8 @@ final class PrimaryGroupLog {
 		List<String> reasons = missing.stream().map((voter) -> voter.address() + switch (voter.state()) {
 			case REFUSES -> " refuses connections";
 			case SILENT -> " does not answer";
-			case VOTES_HERE, VOTES_ELSEWHERE -> " answers, but is not a member of this group";
+			case VOTES_HERE, VOTES_ELSEWHERE ->
+				" answers, but is not a member of this group (restart it if it has left)";
 		}).toList();
 		String next;
 		if (takeOver != null) {

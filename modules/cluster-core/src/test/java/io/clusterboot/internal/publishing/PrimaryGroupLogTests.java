@@ -75,6 +75,17 @@ class PrimaryGroupLogTests {
 	}
 
 	@Test
+	void aDrainedSeedNodeThatStillRunsIsToBeRestarted() {
+		show(true, here(A), here(B), here(C));
+		Voter drained = new Voter(A, Voter.State.VOTES_ELSEWHERE, this.clock.now, null);
+		show(false, drained, silent(B, 600), here(C));
+		passes(4);
+		assertThat(read()).singleElement()
+			.asString()
+			.contains("10.0.0.1:7946 answers, but is not a member of this group (restart it if it has left)");
+	}
+
+	@Test
 	void lateVotesAreNotBlamedOnSeedNodesAndALateNodeSaysSo() {
 		show(true, here(A), here(B), here(C));
 		show(false, here(A), here(B), here(C));
@@ -165,7 +176,7 @@ class PrimaryGroupLogTests {
 		show(false, here(C));
 		show(true, here(C));
 		assertThat(read())
-			.containsExactly("ERROR This group takes over: 10.0.0.1:7946 and 10.0.0.2:7946 have been silent "
+			.containsExactly("ERROR This group takes over: 10.0.0.1:7946 and 10.0.0.2:7946 have been missing "
 					+ "for 10 min. If they are still running, two groups have a leader now: stop them, or "
 					+ "restore the connection");
 	}

@@ -36,7 +36,7 @@ final class TlsFailures {
 		if (!isRejection(failure)) {
 			return failure;
 		}
-		return usesSecret ? SecretTrust.DIFFERS + ", or the other member uses certificates" : rejected(failure);
+		return usesSecret ? SecretTrust.DIFFERS + ", or the other node uses certificates" : rejected(failure);
 	}
 
 	/**
@@ -80,7 +80,7 @@ final class TlsFailures {
 	}
 
 	private static String rejected(String failure) {
-		return "the other member rejects the certificate of this member, and logs the reason (" + failure + ")";
+		return "the other node rejects the certificate of this member, and logs the reason (" + failure + ")";
 	}
 
 }

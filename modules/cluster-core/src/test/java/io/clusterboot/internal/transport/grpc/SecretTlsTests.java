@@ -92,7 +92,7 @@ class SecretTlsTests {
 	void bothSidesSayThatOneUsesCertificates(@TempDir Path directory) throws Exception {
 		try (Peer other = Peer.secure(new Authority(directory).issue("ip:127.0.0.1"))) {
 			assertRefused(Disconnect.OTHER_SECRET, other, "it uses a shared secret and this member uses certificates",
-					this.node, "the other member uses certificates");
+					this.node, "the other node uses certificates");
 			assertRefused(Disconnect.SECURITY, this.node, "it uses certificates instead of a shared secret", other,
 					"rejects the certificate of this member");
 		}
