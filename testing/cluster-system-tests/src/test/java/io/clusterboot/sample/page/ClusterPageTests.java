@@ -209,7 +209,7 @@ class ClusterPageTests {
 		this.cluster.show(state.toBuilder().expiredVoters(List.of(absent)).keysWait(true).build());
 		assertThat(page.locator("#keys")).containsText(Pattern.compile("Jobs and locks wait.*7008.*take-over"));
 		assertThat(page.locator("#group")).hasAttribute("data-state", "failed");
-		assertThat(page.locator("#votes")).containsText("refuses, expired");
+		assertThat(page.locator("#votes")).containsText("refuses connections, expired");
 		assertThat(page).hasTitle("shop: jobs and locks wait, 1 seed node is missing");
 		assertThat(page.locator("#verdict")).containsText("Something is wrong: jobs and locks wait");
 		page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-split.png")).setFullPage(true));
