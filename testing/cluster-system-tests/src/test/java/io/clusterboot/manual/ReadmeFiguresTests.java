@@ -35,6 +35,8 @@ class ReadmeFiguresTests {
 		Table forming = Table.read("docs/measurements/membership.md", "On other machines");
 		Table discovery = Table.read("docs/measurements/discovery.md", "Results");
 		Table redis = Table.read("docs/measurements/benchmarks.md", "Against Redis");
+		Table locks = Table.read("docs/measurements/benchmarks.md", "On other machines");
+		Table hazelcast = Table.read("docs/measurements/benchmarks.md", "Against Hazelcast");
 		Table start = Table.read("docs/measurements/start-up.md", "Results");
 		assertThat(Table.read("README.md", "Figures").rows().stream().skip(2))
 			.map((row) -> List.of(row.get(0), row.get(2), row.get(3)))
@@ -44,8 +46,11 @@ class ReadmeFiguresTests {
 					row("processor time of an idle member", membership.number("idle: processor time", "ratio")),
 					row("failed requests after a kill",
 							discovery.number("kill", "Cluster Boot") / discovery.number("kill", "Eureka, shortest")),
-					row("time to take and release a lock", redis.number("free lock", "ratio")),
+					row("time to take and release a lock", locks.number("free lock", "lowest"), locks.number("free lock", "highest")),
+					row("time until an event has reached two members", redis.number("one event", "ratio")),
+					row("time to check a rate limit", redis.number("rate limit, µs", "ratio")),
 					row("time to call another member", redis.number("exchange call, µs", "ratio")),
+					row("time to call an entity", hazelcast.number("entity call, µs", "ratio")),
 					row("start time of a web application",
 							1 + start.number("time", "added") / start.number("time", "`plain`")));
 	}
