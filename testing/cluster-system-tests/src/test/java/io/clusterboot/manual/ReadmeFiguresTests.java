@@ -32,7 +32,7 @@ class ReadmeFiguresTests {
 	@Test
 	void eachRatioIsThatOfItsTable() throws IOException {
 		Table membership = Table.read("docs/measurements/membership.md", "5 members");
-		Table forming = Table.read("docs/measurements/membership.md", "On other machines");
+		Table machines = Table.read("docs/measurements/membership.md", "On other machines");
 		Table discovery = Table.read("docs/measurements/discovery.md", "Results");
 		Table redis = Table.read("docs/measurements/benchmarks.md", "Against Redis");
 		Table locks = Table.read("docs/measurements/benchmarks.md", "On other machines");
@@ -41,9 +41,10 @@ class ReadmeFiguresTests {
 		assertThat(Table.read("README.md", "Figures").rows().stream().skip(2))
 			.map((row) -> List.of(row.get(0), row.get(2), row.get(3)))
 			.containsExactly(row("time to remove a killed member", membership.number("crash: removed", "ratio")),
-					row("time to form a cluster of five", forming.number("form", "lowest"),
-							forming.number("form", "highest")),
-					row("processor time of an idle member", membership.number("idle: processor time", "ratio")),
+					row("time to form a cluster of five", machines.number("form", "lowest"),
+							machines.number("form", "highest")),
+					row("processor time of an idle member", machines.number("idle", "lowest"),
+							machines.number("idle", "highest")),
 					row("failed requests after a kill",
 							discovery.number("kill", "Cluster Boot") / discovery.number("kill", "Eureka, shortest")),
 					row("time to take and release a lock", locks.number("free lock", "lowest"), locks.number("free lock", "highest")),
