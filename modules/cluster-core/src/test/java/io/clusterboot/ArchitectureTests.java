@@ -82,7 +82,7 @@ class ArchitectureTests {
 		packages.put(API, row());
 		packages.put("logging", row());
 		packages.put("time", row(API));
-		packages.put("secret", row(API));
+		packages.put("secret", row(API, "logging"));
 		packages.put("state", row(API));
 		packages.put("overlay", row(API, "state"));
 		packages.put("detection", row(API, "time", "state", "overlay"));
@@ -100,7 +100,7 @@ class ArchitectureTests {
 		packages.put("health", row(API, "time", "logging", "transport"));
 		packages.put("offers", row(API));
 		packages.put("feature", row(API, "time", "logging", "health", "offers"));
-		packages.put("history", row(API));
+		packages.put("history", row(API, "logging"));
 		packages.put("publishing",
 				row(API, "time", "logging", "state", "protocol", "transport", "health", "feature", "history"));
 		packages.put("splits", row(API, "time", "logging", "joining", "protocol", "transport", "health", "feature"));
