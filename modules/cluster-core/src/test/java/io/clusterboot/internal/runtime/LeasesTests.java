@@ -60,7 +60,7 @@ class LeasesTests {
 	@Tag("slow")
 	void aStoreThatDoesNotAnswerInTimeIsInterrupted() throws Exception {
 		CountDownLatch interrupted = new CountDownLatch(1);
-		Input.LeaseAnswered answer = ask((name, owner, validity) -> {
+		Answer blocking = (name, owner, validity) -> {
 			try {
 				new CountDownLatch(1).await();
 			}
@@ -68,9 +68,15 @@ class LeasesTests {
 				interrupted.countDown();
 			}
 			return true;
-		}, Duration.ofMillis(100));
-		assertThat(failure(answer)).isEqualTo("no answer within 100 ms");
-		assertThat(interrupted.await(10, TimeUnit.SECONDS)).isTrue();
+		};
+		// A request whose thread has not started within the timeout never reaches the
+		// store.
+		int attempts = 0;
+		do {
+			assertThat(++attempts).as("requests without an interruption").isLessThan(10);
+			assertThat(failure(ask(blocking, Duration.ofMillis(100)))).isEqualTo("no answer within 100 ms");
+		}
+		while (!interrupted.await(1, TimeUnit.SECONDS));
 		assertThat(this.answers).as("a late answer is ignored").isEmpty();
 	}
 
