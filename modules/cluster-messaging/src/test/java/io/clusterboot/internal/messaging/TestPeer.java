@@ -33,7 +33,8 @@ final class TestPeer implements AutoCloseable {
 
 	private final BlockingQueue<Envelope> received = new LinkedBlockingQueue<>();
 
-	private volatile @Nullable Conversation conversation;
+	/** The listener waits for it, as the node may answer before the dial returns. */
+	private final CompletableFuture<Conversation> conversation = new CompletableFuture<>();
 
 	TestPeer(@Nullable TlsMaterial tls) {
 		this.transport = new GrpcTransport(tls, (server) -> {
@@ -42,7 +43,7 @@ final class TestPeer implements AutoCloseable {
 	}
 
 	TestPeer dial(NodeAddress address, ConversationHello hello) {
-		this.conversation = this.transport.conversations().dial(address, hello, new Listener());
+		this.conversation.complete(this.transport.conversations().dial(address, hello, new Listener()));
 		return this;
 	}
 
@@ -54,7 +55,7 @@ final class TestPeer implements AutoCloseable {
 	}
 
 	void awaitOpen() {
-		assertThat(this.opened).succeedsWithin(SOON);
+		assertThat(this.opened).as(() -> "closed: " + this.closed.getNow("no")).succeedsWithin(SOON);
 	}
 
 	/** Returns the reason why the node ended the conversation. */
@@ -85,7 +86,7 @@ final class TestPeer implements AutoCloseable {
 
 		@Override
 		public void onOpened() {
-			Conversation open = TestPeer.this.conversation;
+			Conversation open = TestPeer.this.conversation.join();
 			open.next();
 			TestPeer.this.opened.complete(open);
 		}
@@ -97,7 +98,7 @@ final class TestPeer implements AutoCloseable {
 		@Override
 		public void onMessages(List<Envelope> envelopes) {
 			TestPeer.this.received.addAll(envelopes);
-			TestPeer.this.conversation.next();
+			TestPeer.this.conversation.join().next();
 		}
 
 		@Override
