@@ -417,7 +417,7 @@ public class ClusterEndpoint {
 		}
 		CompletableFuture<Void> move = this.ownership.move(singleton, target).whenComplete((done, failure) -> {
 			if (failure == null || mayTakeEffect(failure)) {
-				ClusterRuntime.recordCommand(this.cluster,
+				NodeServices.recordCommand(this.cluster,
 						"'" + singleton + "' was asked to move" + ((target != null) ? " to " + target : "")
 								+ " by a command at " + this.cluster.self().address());
 			}

@@ -70,6 +70,13 @@ public final class NodeServices {
 		return cluster instanceof Provider node && node.isAwaitingJoin();
 	}
 
+	/** Records a command for work, which a member has accepted, in its history. */
+	public static void recordCommand(Cluster cluster, String message) {
+		if (cluster instanceof Provider node) {
+			node.recordCommand(message);
+		}
+	}
+
 	/** Returns a new timer on the thread that all features share. Close it at the end. */
 	public Timer newTimer() {
 		return new Timer(this.timerThread);
@@ -139,6 +146,10 @@ public final class NodeServices {
 		/** See {@link NodeServices#isAwaitingJoin}. */
 		default boolean isAwaitingJoin() {
 			return false;
+		}
+
+		/** See {@link NodeServices#recordCommand}. */
+		default void recordCommand(String message) {
 		}
 
 		/** See {@link NodeServices#observe}. */

@@ -397,10 +397,9 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		});
 	}
 
-	/** Records a command for work, which this member has accepted, in the history. */
-	public static void recordCommand(Cluster cluster, String message) {
-		of(cluster).ifPresent((node) -> node.mutableHistory()
-			.recordDecision(HistoryEntryType.COMMAND, node.self().address(), message));
+	@Override
+	public void recordCommand(String message) {
+		mutableHistory().recordDecision(HistoryEntryType.COMMAND, self().address(), message);
 	}
 
 	private void record(HistoryEntryType type, NodeAddress node, String predicate) {

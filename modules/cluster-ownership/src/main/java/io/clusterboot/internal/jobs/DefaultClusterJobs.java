@@ -17,7 +17,6 @@ import io.clusterboot.internal.jobs.JobStatus.State;
 import io.clusterboot.internal.jobs.v1.JobCommandRequest;
 import io.clusterboot.internal.jobs.v1.JobCommandResponse;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.suspension.Suspensions;
 import io.clusterboot.internal.time.Timing;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -184,7 +183,7 @@ public final class DefaultClusterJobs implements ClusterJobs, AutoCloseable {
 				case PAUSE -> "was paused";
 				case RESUME -> "was resumed";
 			} + " by a command at " + message.sender().address();
-			ClusterRuntime.recordCommand(this.cluster, result);
+			NodeServices.recordCommand(this.cluster, result);
 			this.pauses.update(request.getSingleton());
 			CompletableFuture<Boolean> saved = this.suspensions.saved();
 			// so that the member that was asked shows the result
