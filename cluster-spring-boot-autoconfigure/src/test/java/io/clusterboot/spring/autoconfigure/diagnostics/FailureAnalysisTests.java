@@ -42,7 +42,7 @@ class FailureAnalysisTests {
 			.contains("Property: clusterboot.seed-nodes[1]")
 			.contains("Value: \"http://10.0.0.6\"")
 			.contains("Origin: \"clusterboot.seed-nodes[1]\" from property source \"commandLineArgs\"")
-			.contains("Reason: 'http://10.0.0.6' is not a member address: it is a URL")
+			.contains("Reason: 'http://10.0.0.6' is not a valid address: it is a URL")
 			.contains("Write the address as host:port");
 	}
 

@@ -92,7 +92,7 @@ class ReplicaWatchTests {
 		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each member: cache:prices."));
 		client.get().uri("/login").exchange().expectStatus().isOk();
 		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each member: http-sessions."));
-		assertThat(log.getAll()).containsOnlyOnce("replica: cache:prices").containsOnlyOnce("so far: [cache:tpyo]");
+		assertThat(log.getAll()).containsOnlyOnce("member: cache:prices").containsOnlyOnce("so far: [cache:tpyo]");
 		stop();
 		await().atMost(TIMEOUT).until(() -> watchingThreads() == others);
 	}
