@@ -2,9 +2,11 @@ package io.clusterboot.system;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Tag;
@@ -122,6 +124,9 @@ class PartitionIT {
 	void aBadLinkBetweenTwoMembersIsOnlyReported() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("link", network, 0, 1, 2)) {
 			fleet.startAndAgree();
+			Map<ClusterProcess, Integer> logStart = fleet.nodes()
+				.stream()
+				.collect(Collectors.toMap((node) -> node, fleet::awaitLoggedUp));
 			ClusterProcess one = fleet.node(0);
 			ClusterProcess other = fleet.node(1);
 			network.loseBetween(1, hosts(List.of(one)), hosts(List.of(other)));
@@ -143,9 +148,9 @@ class PartitionIT {
 					Defaults.RECONNECTION.plus(Fleet.ALLOWANCE));
 			fleet.nodes()
 				.forEach((node) -> fleet.nodes()
-					.forEach((of) -> assertThat(node.loggedEvents(of.address(), 0))
+					.forEach((of) -> assertThat(node.loggedEvents(of.address(), logStart.get(node)))
 						.as("events of %2$s at %1$s", node, of)
-						.isSubsetOf("JOINING", "UP")));
+						.isEmpty()));
 		}
 	}
 

@@ -41,6 +41,8 @@ class SlowReceiverIT {
 			ClusterProcess slow = fleet.node(3);
 			ClusterProcess restarted = fleet.node(4);
 			List<ClusterProcess> senders = fleet.without(slow, restarted);
+			Map<ClusterProcess, Integer> logStart = senders.stream()
+				.collect(Collectors.toMap((node) -> node, fleet::awaitLoggedUp));
 			Map<ClusterProcess, Long> heap = heap(senders);
 			network.slow(slow.host(), BYTES_PER_SECOND);
 			for (int i = 0; i < RESTARTS; i++) {
@@ -55,9 +57,9 @@ class SlowReceiverIT {
 				System.out.printf("measured: heap of %s, one receiver reads 1 KB/s: %d KiB before, %d KiB after%n",
 						sender, heap.get(sender) >> 10, heapAfter.get(sender) >> 10);
 				assertThat(heapAfter.get(sender)).isLessThan(heap.get(sender) + HEAP_TOLERANCE_BYTES);
-				senders.forEach((other) -> assertThat(sender.loggedEvents(other.address(), 0))
+				senders.forEach((other) -> assertThat(sender.loggedEvents(other.address(), logStart.get(sender)))
 					.as("events of %2$s at %1$s", sender, other)
-					.isSubsetOf("JOINING", "UP"));
+					.isEmpty());
 			}
 			network.heal();
 			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
