@@ -23,6 +23,8 @@ final class Alarms implements AutoCloseable {
 
 	static final String SPLIT = "The cluster is split";
 
+	static final String OTHER_SECRET = "A node with another secret is running";
+
 	static final String OTHER_DATABASE = "uses another database";
 
 	static final String DEGRADED = "DEGRADED";
@@ -73,7 +75,7 @@ final class Alarms implements AutoCloseable {
 			node.logOfAllStarts()
 				.stream()
 				.skip(this.earlierLines.getOrDefault(node, 0))
-				.filter((line) -> line.contains(SPLIT) || line.contains(OTHER_DATABASE))
+				.filter((line) -> line.contains(SPLIT) || line.contains(OTHER_SECRET) || line.contains(OTHER_DATABASE))
 				.forEach((line) -> this.raised.add(node + ": " + line));
 		}
 		assertThat(this.raised).as("alarms").isEmpty();

@@ -63,7 +63,7 @@ class ClosedPortIT {
 	private void startWithAClosedPort() {
 		List<ClusterProcess> both = List.of(this.leader, this.newcomer);
 		Fault closed = Firewall.DROP.isolate(this.newcomer, List.of(this.leader));
-		startOutside(this.newcomer, this.leader);
+		startOutside(Alarms.SPLIT, this.newcomer, this.leader);
 		closed.end();
 		Deployment.awaitReady(this.newcomer);
 		this.deployment.fleet().awaitCluster(both, Deployment.TIMEOUT);
@@ -73,14 +73,14 @@ class ClosedPortIT {
 	}
 
 	private void startWithAWrongSecret() {
-		startOutside(this.stranger, this.leader, this.newcomer);
+		startOutside(Alarms.OTHER_SECRET, this.stranger, this.leader, this.newcomer);
 		this.stranger.signal("TERM");
 		assertThat(this.stranger.awaitExit(Deployment.TIMEOUT)).contains(143);
 		Splits.awaitEnd(List.of(this.leader, this.newcomer));
 	}
 
 	/** Starts a replica that cannot reach the leader, so that its rollout must stop. */
-	private void startOutside(ClusterProcess node, ClusterProcess... members) {
+	private void startOutside(String warning, ClusterProcess node, ClusterProcess... members) {
 		node.start();
 		Fleet.until(node::isListening, Deployment.TIMEOUT, () -> node + " listens");
 		Instant end = Instant.now().plus(UNREADY);
@@ -89,9 +89,9 @@ class ClosedPortIT {
 			assertThat(node.isReady()).as("%s is ready", node).isFalse();
 			return Instant.now().isAfter(end);
 		}, Deployment.TIMEOUT, () -> "it is " + end);
-		Splits.awaitDegraded(this.leader, node);
-		Splits.awaitReported(node, members);
-		assertStatusFails(node, this.leader);
+		Splits.awaitDegraded(warning, this.leader, node);
+		Splits.awaitReported(warning, node, members);
+		assertStatusFails(warning, node, this.leader);
 		this.catalog.awaitReads(List.of(this.leader, node));
 		assertThat(node.readiness()).as("readiness of %s", node).hasValue(503);
 	}
@@ -102,10 +102,10 @@ class ClosedPortIT {
 			this.deployment.closePort(this.newcomer);
 			this.deployment.fleet().awaitCluster(List.of(this.leader), Deployment.TIMEOUT);
 			this.catalog.awaitReads(both);
-			Splits.awaitDegraded(this.leader, this.newcomer);
-			Splits.awaitDegraded(this.newcomer, this.leader);
-			assertStatusFails(this.leader, this.newcomer);
-			assertStatusFails(this.newcomer, this.leader);
+			Splits.awaitDegraded(Alarms.SPLIT, this.leader, this.newcomer);
+			Splits.awaitDegraded(Alarms.SPLIT, this.newcomer, this.leader);
+			assertStatusFails(Alarms.SPLIT, this.leader, this.newcomer);
+			assertStatusFails(Alarms.SPLIT, this.newcomer, this.leader);
 		}
 	}
 
@@ -122,10 +122,10 @@ class ClosedPortIT {
 		this.deployment.awaitWorkAt(survivor, Workload.REPORT, killed, Outage.LEADER);
 	}
 
-	private static void assertStatusFails(ClusterProcess node, ClusterProcess missing) {
+	private static void assertStatusFails(String warning, ClusterProcess node, ClusterProcess missing) {
 		Clusterctl.Result status = new Clusterctl(Build.PRESENT).run("status --node " + node.url());
 		assertThat(status.exitCode()).as("exit code of %s", status).isOne();
-		assertThat(status.output()).contains(Alarms.SPLIT, missing.address());
+		assertThat(status.output()).contains(warning, missing.address());
 	}
 
 }

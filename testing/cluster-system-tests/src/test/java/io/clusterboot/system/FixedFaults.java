@@ -100,8 +100,8 @@ final class FixedFaults {
 				.await(others, Deployment.TIMEOUT, victim + " is removed",
 						(report) -> report.member(victim.address()).isEmpty());
 			this.promises.catalog().awaitReads(this.deployment.nodes());
-			others.forEach((other) -> Splits.awaitDegraded(other, victim));
-			Splits.awaitDegraded(victim, others.toArray(ClusterProcess[]::new));
+			others.forEach((other) -> Splits.awaitDegraded(Alarms.SPLIT, other, victim));
+			Splits.awaitDegraded(Alarms.SPLIT, victim, others.toArray(ClusterProcess[]::new));
 			closed.end();
 		});
 	}

@@ -17,8 +17,9 @@ final class Splits {
 
 	/**
 	 * Waits until the endpoint, the health and the log of a node name the missing nodes.
+	 * @param warning the words with which the line of the log begins
 	 */
-	static void awaitReported(ClusterProcess node, ClusterProcess... missing) {
+	static void awaitReported(String warning, ClusterProcess node, ClusterProcess... missing) {
 		List<String> addresses = Stream.of(missing).map(ClusterProcess::address).toList();
 		Fleet.untilAnswered(
 				() -> reportedBy(node).stream().anyMatch((message) -> addresses.stream().allMatch(message::contains)),
@@ -26,13 +27,13 @@ final class Splits {
 		assertThat(node.health().orElseThrow().at("/details/problems").toString())
 			.as("problems in the health of %s", node)
 			.contains(addresses);
-		Fleet.until(() -> addresses.stream().allMatch((address) -> node.hasLogged("WARN", Alarms.SPLIT, address)),
+		Fleet.until(() -> addresses.stream().allMatch((address) -> node.hasLogged("WARN", warning, address)),
 				Fleet.ALLOWANCE, () -> node + " warns of a split from " + addresses);
 	}
 
 	/** The same for a node that has served before the split, and must continue. */
-	static void awaitDegraded(ClusterProcess node, ClusterProcess... missing) {
-		awaitReported(node, missing);
+	static void awaitDegraded(String warning, ClusterProcess node, ClusterProcess... missing) {
+		awaitReported(warning, node, missing);
 		assertThat(node.health().orElseThrow().path("status").asString()).as("health of %s", node)
 			.isEqualTo(Alarms.DEGRADED);
 		assertThat(node.readiness()).as("readiness of %s", node).hasValue(200);
