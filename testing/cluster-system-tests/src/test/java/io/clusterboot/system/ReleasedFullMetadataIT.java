@@ -72,7 +72,7 @@ class ReleasedFullMetadataIT {
 		ReleasedUpdateIT.checkLock(this.shop.done(Kind.LOCK));
 		ReleasedUpdateIT.checkSingleton(this.shop.done(Kind.AUCTION));
 		RunsByDueTime runs = new RunsByDueTime(PERIOD);
-		this.shop.done(Kind.REPORT).forEach((run) -> runs.add(run.start(), run.build().name()));
+		this.shop.cronRuns(Kind.REPORT).forEach((run) -> runs.add(run.start(), run.build().name()));
 		runs.assertNoneRepeated();
 		assertThat(this.shop.done(Kind.REPORT)).extracting(Work::build).contains(Build.values());
 		assertThat(this.shop.done(Kind.INVENTORY)).as("runs of the daily job").hasSize(1);

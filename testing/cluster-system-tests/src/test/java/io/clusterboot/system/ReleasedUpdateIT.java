@@ -283,7 +283,7 @@ class ReleasedUpdateIT {
 	}
 
 	private void checkCronJob(Kind kind, int second, Instant ended) {
-		List<Work> runs = this.shop.done(kind);
+		List<Work> runs = this.shop.cronRuns(kind);
 		RunsByDueTime byDueTime = new RunsByDueTime(PERIOD);
 		runs.forEach((run) -> byDueTime.add(run.start().minusSeconds(second), kind + " of " + run.build()));
 		long latest = runs.stream()

@@ -127,6 +127,15 @@ final class Shop {
 		}
 	}
 
+	/**
+	 * Returns the runs of a cron job without the first. That run makes up for the time in
+	 * which the cluster formed, and a JVM that is still starting can begin it more than a
+	 * period late, so its start does not tell when it was due.
+	 */
+	List<Work> cronRuns(Kind kind) {
+		return done(kind).stream().skip(1).toList();
+	}
+
 	/** The kinds of work of the application. */
 	enum Kind {
 
