@@ -15,18 +15,6 @@ import io.clusterboot.Member;
  */
 public final class M5Wire {
 
-	/** The value of {@code batches} in each registration of a leader. */
-	public static final boolean BATCHES = true;
-
-	/** The value of {@code paged} in each query for the list of owners. */
-	public static final boolean PAGED = true;
-
-	/** The value of {@code flow_control} at the start of each conversation. */
-	public static final boolean FLOW_CONTROL = true;
-
-	/** The value of {@code may_rest} on both sides of each conversation. */
-	public static final boolean MAY_REST = true;
-
 	/** The names with which the metadata {@code clusterboot.supports} begins. */
 	public static final String SUPPORTS = "announcements,jobs,succession,standby,quiet";
 

@@ -18,7 +18,6 @@ import io.clusterboot.GroupSettings;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
-import io.clusterboot.internal.M5Wire;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.health.KeyDelay;
@@ -294,8 +293,7 @@ public final class Coordinator {
 			offer = ++this.highest;
 			this.offers.put(member, offer);
 		}
-		this.output.accept(member,
-				OwnershipRegistration.newBuilder().setRegistration(offer).setBatches(M5Wire.BATCHES).build());
+		this.output.accept(member, OwnershipRegistration.newBuilder().setRegistration(offer).build());
 	}
 
 	/** A member without claims, such as a lighthouse, reports only on request. */

@@ -17,7 +17,6 @@ import io.clusterboot.Cluster;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.NotPrimaryException;
-import io.clusterboot.internal.M5Wire;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
@@ -116,7 +115,7 @@ public final class DefaultOwnership implements Ownership {
 
 	@Override
 	public CompletableFuture<List<OwnedKey>> owners() {
-		return owners(OwnershipQuery.newBuilder().setPaged(M5Wire.PAGED).build(), new ArrayList<>());
+		return owners(OwnershipQuery.getDefaultInstance(), new ArrayList<>());
 	}
 
 	/**
@@ -124,8 +123,7 @@ public final class DefaultOwnership implements Ownership {
 	 * longest. Fails as {@link #owners()} does.
 	 */
 	public CompletableFuture<List<OwnedKey>> owners(int oldestLocks) {
-		return owners(OwnershipQuery.newBuilder().setPaged(M5Wire.PAGED).setOldestLocks(oldestLocks).build(),
-				new ArrayList<>());
+		return owners(OwnershipQuery.newBuilder().setOldestLocks(oldestLocks).build(), new ArrayList<>());
 	}
 
 	/** Adds one page of keys to those before it, and asks for the next one. */

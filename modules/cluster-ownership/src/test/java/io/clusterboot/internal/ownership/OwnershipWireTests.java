@@ -8,14 +8,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnknownFieldSet;
-import io.clusterboot.Cluster;
-import io.clusterboot.ClusterState;
 import io.clusterboot.InvalidAddressException;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.messaging.Codecs;
@@ -26,10 +24,10 @@ import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipOwners;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
+import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.time.LeaseTimes;
 import io.clusterboot.messaging.MessageNames;
-import io.clusterboot.messaging.Messenger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,20 +35,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 /**
- * Tests the messages about ownership as bytes. The recorded ones come from the classes of
- * 0.1.0-M5, which ran {@link #converse} and {@link #others}. If a message changes, the
- * members of a rolling update do not understand each other.
+ * Tests the messages about ownership as bytes. The recorded ones are those that 0.1.0-M6
+ * sends for {@link #converse} and {@link #others}. If a message changes, the members of a
+ * rolling update do not understand each other.
  */
 class OwnershipWireTests {
 
 	private static final Codecs CODECS = new Codecs(List.of());
+
+	/** The numbers of the fields that a released node writes and never reads. */
+	private static final Map<Class<?>, Integer> UNREAD_FIELDS = Map.of(OwnershipRegistration.class, 2,
+			OwnershipQuery.class, 1);
 
 	private final Processes processes = new Processes(3, false, Capacity.DEFAULT, 2);
 
@@ -58,7 +55,7 @@ class OwnershipWireTests {
 
 	@Test
 	void sessionsAndCoordinatorsReceiveTheRecordedMessagesAndSendTheSame() throws IOException {
-		Deque<String> recorded = recorded("m5-lock-conversation.txt");
+		Deque<String> recorded = recorded("released-lock-conversation.txt");
 		change((message) -> exchange(message, recorded.remove()));
 		converse(this.processes);
 		assertThat(recorded).isEmpty();
@@ -66,8 +63,8 @@ class OwnershipWireTests {
 
 	@Test
 	void theOtherMessagesAreTheRecordedOnes() throws IOException {
-		Deque<String> recorded = recorded("m5-lock-operations.txt");
-		others().forEach((message) -> assertThat(exchange(message, recorded.remove())).isEqualTo(message));
+		Deque<String> recorded = recorded("released-lock-operations.txt");
+		others().forEach((message) -> exchange(message, recorded.remove()));
 		assertThat(recorded).isEmpty();
 	}
 
@@ -80,20 +77,6 @@ class OwnershipWireTests {
 				answer.getGrants(0).getCheckpoint(), answer.getKeys(0).getCheckpoint()))
 			.map(Checkpoint::of)
 			.containsOnly(new Checkpoint(9, 2, "last run"));
-	}
-
-	@Test
-	void theListOfOwnersIsRequestedInPages() {
-		Cluster cluster = mock();
-		Messenger messenger = mock();
-		OwnershipRuntime runtime = mock(RETURNS_DEEP_STUBS);
-		when(cluster.state())
-			.thenReturn(ClusterState.builder("test", Processes.node(2)).leader(Processes.node(1)).build());
-		when(messenger.ask(any(), any(), eq(decode(OwnershipQuery.class, "0801")), any(), eq(OwnershipOwners.class),
-				any()))
-			.thenReturn(CompletableFuture.completedFuture(OwnershipOwners.newBuilder().setKnown(true).build()));
-		assertThat(new DefaultOwnership(cluster, messenger, runtime, (event) -> {
-		}).owners()).isCompletedWithValue(List.of());
 	}
 
 	@ParameterizedTest
@@ -189,7 +172,7 @@ class OwnershipWireTests {
 			.setAge(7)
 			.setLock(true)
 			.build();
-		return List.of(OwnershipQuery.newBuilder().setPaged(true).setAfter(key).setLock("").build(),
+		return List.of(OwnershipQuery.newBuilder().setAfter(key).setLock("").build(),
 				OwnershipOwners.newBuilder()
 					.setKnown(true)
 					.addKeys(key)
@@ -220,15 +203,18 @@ class OwnershipWireTests {
 		String hex = line.substring(line.indexOf(' ') + 1);
 		assertThat(MessageNames.of(message.getClass())).isEqualTo(line.substring(0, line.indexOf(' ')));
 		assertThat(HexFormat.of().formatHex(CODECS.of(message.getClass()).encode(message))).as("%s", message)
-			.isEqualTo((message instanceof OwnershipReport) ? withoutUnreadFields(hex) : hex);
+			.isEqualTo(withoutUnreadField(message.getClass(), hex));
 		return decode(message.getClass(), hex);
 	}
 
-	/** A node of 0.1.0-M5 writes two fields of a report that it never reads. */
-	private static String withoutUnreadFields(String report) {
+	private static String withoutUnreadField(Class<?> type, String hex) {
+		Integer unread = UNREAD_FIELDS.get(type);
+		if (unread == null) {
+			return hex;
+		}
 		try {
-			UnknownFieldSet fields = UnknownFieldSet.parseFrom(HexFormat.of().parseHex(report));
-			return HexFormat.of().formatHex(fields.toBuilder().clearField(10).clearField(12).build().toByteArray());
+			UnknownFieldSet fields = UnknownFieldSet.parseFrom(HexFormat.of().parseHex(hex));
+			return HexFormat.of().formatHex(fields.toBuilder().clearField(unread).build().toByteArray());
 		}
 		catch (InvalidProtocolBufferException ex) {
 			throw new UncheckedIOException(ex);

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.M5Wire;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.time.PeerWait;
@@ -105,9 +104,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 				.setClusterId(ValueCodec.write(hello.clusterId()))
 				.setFrom(ValueCodec.write(hello.from()))
 				.setTo(ValueCodec.write(hello.to()))
-				.setPayloadBytes(this.ownPayloadBytes)
-				.setFlowControl(M5Wire.FLOW_CONTROL)
-				.setMayRest(M5Wire.MAY_REST))
+				.setPayloadBytes(this.ownPayloadBytes))
 			.build()
 			.toByteArray();
 		onLoop(() -> transmit(message));
@@ -126,8 +123,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 			transmit(Wire.MessageBatch.newBuilder()
 				.setAccepted(Wire.ConversationAccepted.newBuilder()
 					.setPayloadBytes(this.ownPayloadBytes)
-					.setWindowBytes(this.windowBytes)
-					.setMayRest(M5Wire.MAY_REST))
+					.setWindowBytes(this.windowBytes))
 				.build()
 				.toByteArray());
 			startHeartbeats();

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.clusterboot.ClusterId;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
@@ -16,7 +15,6 @@ import io.clusterboot.internal.transport.Conversation;
 import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.internal.transport.Envelope.Kind;
-import io.clusterboot.internal.v1.Wire;
 import io.grpc.Attributes;
 import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -54,15 +52,6 @@ class RestingConversationTests {
 		assertThat(this.accepting.frames - frames).isEqualTo(10);
 		assertThat(this.wakeUps).isEqualTo(10);
 		assertThat(this.dialling.closed).isNull();
-	}
-
-	@Test
-	void bothSidesStateWhatANodeOfM5Expects() throws InvalidProtocolBufferException {
-		open();
-		Wire.ConversationHello hello = Wire.MessageBatch.parseFrom(this.dialling.first).getHello();
-		assertThat(hello.getFlowControl()).isTrue();
-		assertThat(hello.getMayRest()).isTrue();
-		assertThat(Wire.MessageBatch.parseFrom(this.accepting.first).getAccepted().getMayRest()).isTrue();
 	}
 
 	@Test
@@ -187,8 +176,6 @@ class RestingConversationTests {
 
 		private boolean reads = true;
 
-		private byte[] first;
-
 		private int frames;
 
 		private long bytes;
@@ -212,7 +199,7 @@ class RestingConversationTests {
 
 		@Override
 		public void send(byte[] message) {
-			this.first = (this.frames++ == 0) ? message : this.first;
+			this.frames++;
 			if (!RestingConversationTests.this.dropped) {
 				this.other.arrived.add(message);
 			}
