@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import io.clusterboot.Capability;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
-import io.clusterboot.internal.M5Wire;
 import io.clusterboot.internal.MetadataRoom;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.protocol.Output;
@@ -34,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 final class Announcement {
 
 	private static final String KEY = "clusterboot.supports";
+
+	private static final String CAPABILITIES = Stream.of(Capability.values())
+		.map(Announcement::name)
+		.collect(Collectors.joining(","));
 
 	/** What precedes a timeout factor above 1. */
 	private static final String FACTOR = ",*";
@@ -60,12 +63,6 @@ final class Announcement {
 		Map<String, String> metadata = new TreeMap<>(entries);
 		metadata.put(KEY, text(flags) + text(timeoutFactor) + text(ipAddresses));
 		return metadata;
-	}
-
-	private static void rename(Map<String, String> metadata, String from, String to) {
-		if (metadata.containsKey(from)) {
-			metadata.put(to, metadata.remove(from));
-		}
 	}
 
 	/** Returns published metadata with other flags. */
@@ -96,7 +93,7 @@ final class Announcement {
 	}
 
 	private static String text(Set<Flag> flags) {
-		return M5Wire.SUPPORTS + flags.stream().map((flag) -> flag.text).collect(Collectors.joining());
+		return CAPABILITIES + flags.stream().map((flag) -> flag.text).collect(Collectors.joining());
 	}
 
 	private static String text(List<String> ipAddresses) {
@@ -147,7 +144,6 @@ final class Announcement {
 		}
 		SortedMap<String, String> entries = new TreeMap<>(metadata);
 		entries.remove(KEY);
-		M5Wire.STANDBY_PORTS.forEach((hidden, key) -> rename(entries, hidden, key));
 		return entries.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(entries);
 	}
 

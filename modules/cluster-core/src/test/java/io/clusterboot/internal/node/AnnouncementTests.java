@@ -29,6 +29,7 @@ class AnnouncementTests {
 
 	private static final String KEY = "clusterboot.supports";
 
+	/** A released node chooses the hub of topics only among members with "quiet". */
 	private static final String OWN = "announcements,jobs,succession,standby,quiet";
 
 	private final List<Output> outputs = new ArrayList<>();
@@ -40,15 +41,6 @@ class AnnouncementTests {
 		assertThat(Announcement.read(published)).containsExactly(Capability.values());
 		assertThat(Announcement.removeFrom(published)).isEqualTo(Map.of("zone", "eu-1"));
 		assertThat(this.outputs).isEmpty();
-	}
-
-	@Test
-	void publishesThePortsOfAMemberOnStandbyAndReadsThoseThatM5Hides() {
-		Map<String, String> entries = Map.of("clusterboot.standby", "true", "http-port", "80", "grpc-port", "90");
-		assertThat(publish(entries)).containsAllEntriesOf(entries);
-		assertThat(Announcement
-			.removeFrom(Map.of(KEY, OWN, "clusterboot.standby", "true", "http~port", "80", "grpc~port", "90")))
-			.isEqualTo(entries);
 	}
 
 	@ParameterizedTest

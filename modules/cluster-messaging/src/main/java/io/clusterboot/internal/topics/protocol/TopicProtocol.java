@@ -24,7 +24,6 @@ import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.ExponentialBackoff;
-import io.clusterboot.internal.M5Wire;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.serving.MemberKind;
 import io.clusterboot.internal.time.PeerWait;
@@ -506,7 +505,6 @@ public final class TopicProtocol {
 		Peer before = this.elected;
 		this.elected = reachable.entrySet()
 			.stream()
-			.filter((candidate) -> M5Wire.mayBeHub(candidate.getValue()))
 			.min(Map.Entry.comparingByValue(Comparator.comparing((Member any) -> isLeaving(any.status()))
 				.thenComparing((any) -> !any.id().equals(this.state.leader()))
 				.thenComparingInt((any) -> (any.upNumber() > 0) ? any.upNumber() : Integer.MAX_VALUE)

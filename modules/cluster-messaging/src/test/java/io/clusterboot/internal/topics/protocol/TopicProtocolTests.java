@@ -3,9 +3,7 @@ package io.clusterboot.internal.topics.protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
-import io.clusterboot.Capability;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberRemovedEvent;
@@ -13,6 +11,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.time.Timings;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,15 +24,14 @@ class TopicProtocolTests implements TopicOutput {
 
 	private final List<NodeId> askedAsHub = new ArrayList<>();
 
-	@ParameterizedTest
-	@CsvSource({ "true, 1", "false, 2" })
-	void theLeaderIsTheHubUnlessItAnnouncesNothing(boolean announces, int hub) {
-		Member leader = announces ? member(1) : member(1).toBuilder().capabilities(Set.of()).build();
+	@Test
+	void theLeaderIsTheHub() {
+		Member leader = member(1);
 		ClusterState state = state(member(3), leader, member(2)).toBuilder().leader(leader.id()).build();
 		TopicProtocol protocol = new TopicProtocol(state, 3, TopicLimits.forBatchesOf(65_536), this);
 		protocol.start(0);
 		protocol.subscribe("news", false, 0);
-		assertThat(this.askedAsHub).containsExactly(member(hub).id());
+		assertThat(this.askedAsHub).containsExactly(leader.id());
 	}
 
 	@ParameterizedTest
@@ -60,7 +58,6 @@ class TopicProtocolTests implements TopicOutput {
 	private static Member member(int number) {
 		return Member.builder(new NodeId(new NodeAddress("host", number), 1))
 			.status(MemberStatus.UP)
-			.capabilities(Set.of(Capability.values()))
 			.metadata(TopicProtocol.flagOf(number))
 			.build();
 	}
