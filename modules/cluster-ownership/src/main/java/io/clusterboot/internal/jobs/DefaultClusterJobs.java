@@ -142,10 +142,7 @@ public final class DefaultClusterJobs implements ClusterJobs, AutoCloseable {
 
 	@Override
 	public String pauseDuration(String name) {
-		boolean stored = this.suspensions.hasStore() && this.board.read((board) -> board.find(name, Instant.now()))
-			.stream()
-			.allMatch((job) -> this.pauses.canKeep(job.singleton()));
-		return stored ? "The pause is stored, and lasts until you resume the job"
+		return this.suspensions.hasStore() ? "The pause is stored, and lasts until you resume the job"
 				: ClusterJobs.super.pauseDuration(name);
 	}
 

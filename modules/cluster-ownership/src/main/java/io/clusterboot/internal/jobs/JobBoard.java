@@ -491,17 +491,6 @@ final class JobBoard {
 		return relations;
 	}
 
-	/** Returns the members that have a job of a singleton. */
-	Set<NodeId> membersWith(String singleton) {
-		Set<NodeId> members = new HashSet<>();
-		for (JobEntry entry : this.entries.values()) {
-			if (entry.description.getSingleton().equals(singleton)) {
-				members.addAll(relations(entry).keySet());
-			}
-		}
-		return members;
-	}
-
 	/** Returns the owner. A failed one may not have been removed yet. */
 	@Nullable NodeId owner(String name) {
 		JobEntry entry = this.entries.get(name);

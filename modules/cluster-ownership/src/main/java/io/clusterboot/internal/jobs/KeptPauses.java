@@ -2,13 +2,11 @@ package io.clusterboot.internal.jobs;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.clusterboot.NodeId;
 import io.clusterboot.internal.jobs.schedule.RunLedger;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
@@ -18,15 +16,10 @@ import io.clusterboot.internal.suspension.Suspensions;
  * Lets the pauses of the singletons that this member owns outlast their checkpoints.
  * While there is a checkpoint, it decides, and the owner makes the {@link Suspensions}
  * follow it. An owner without a checkpoint takes its pauses from them.
- * <p>
- * A member that keeps no suspensions can end a pause unnoticed. So a singleton has none
- * while such a member has its jobs.
  */
 final class KeptPauses {
 
 	private final Suspensions suspensions;
-
-	private final SharedJobBoard board;
 
 	private final Notices notices;
 
@@ -34,9 +27,9 @@ final class KeptPauses {
 
 	KeptPauses(Suspensions suspensions, SharedJobBoard board, Notices notices) {
 		this.suspensions = suspensions;
-		this.board = board;
 		this.notices = notices;
 		suspensions.onLearned(this::updateAll);
+		// a member that returns may bring suspensions that the checkpoint overrules
 		board.onChange(this::updateAll);
 	}
 
@@ -87,21 +80,13 @@ final class KeptPauses {
 		}
 		if (tenure.isValid()) {
 			Set<String> paused = ledger.pauses();
-			Set<String> wanted = (paused.isEmpty() || canKeep(singleton)) ? paused : Set.of();
-			wanted.stream()
+			paused.stream()
 				.filter((pause) -> !kept.contains(pause))
 				.forEach((pause) -> this.suspensions.suspend(prefix + pause, ChronoUnit.FOREVER.getDuration()));
 			kept.stream()
-				.filter((pause) -> !wanted.contains(pause))
+				.filter((pause) -> !paused.contains(pause))
 				.forEach((pause) -> this.suspensions.suspend(prefix + pause, Duration.ZERO));
 		}
-	}
-
-	/** Whether each member with the jobs of a singleton keeps suspensions. */
-	boolean canKeep(String singleton) {
-		Set<NodeId> unsupported = this.suspensions.unsupported();
-		return unsupported.isEmpty()
-				|| Collections.disjoint(unsupported, this.board.read((board) -> board.membersWith(singleton)));
 	}
 
 }

@@ -128,11 +128,6 @@ public final class SuspensionProtocol {
 		return this.complete || !this.hasStore;
 	}
 
-	/** Returns the members that keep no suspensions, as far as they were told any. */
-	Set<NodeId> unsupported() {
-		return Set.copyOf(this.unsupported);
-	}
-
 	public boolean isSuspended(String key, long now) {
 		Suspension known = this.suspensions.get(key);
 		return known != null && known.until() > now;

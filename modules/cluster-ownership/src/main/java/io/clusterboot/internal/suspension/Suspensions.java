@@ -135,10 +135,7 @@ public final class Suspensions implements AutoCloseable {
 		return this.store != null;
 	}
 
-	/**
-	 * Runs an action when this member has learned what the store has, or that a member
-	 * keeps no suspensions.
-	 */
+	/** Runs an action when this member has learned what the store has. */
 	public void onLearned(Runnable listener) {
 		this.listeners.add(listener);
 	}
@@ -146,11 +143,6 @@ public final class Suspensions implements AutoCloseable {
 	/** See {@link SuspensionProtocol#isComplete}. */
 	public synchronized boolean isComplete() {
 		return this.protocol.isComplete();
-	}
-
-	/** See {@link SuspensionProtocol#unsupported}. */
-	public synchronized Set<NodeId> unsupported() {
-		return this.protocol.unsupported();
 	}
 
 	public synchronized boolean isSuspended(String key) {
@@ -303,7 +295,6 @@ public final class Suspensions implements AutoCloseable {
 		Loggers.OWNERSHIP.debug("{} has not received suspensions: {}", request.to(), String.valueOf(failure));
 		if (failure instanceof UndeliveredException undelivered && undelivered.reason() == Reason.NO_HANDLER) {
 			change(() -> this.protocol.onUnsupported(request.to()));
-			notifyListeners();
 		}
 		else {
 			this.timer.after(RETRY_MS, () -> {

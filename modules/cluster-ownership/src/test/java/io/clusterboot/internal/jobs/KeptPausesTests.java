@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-import io.clusterboot.NodeAddress;
-import io.clusterboot.NodeId;
 import io.clusterboot.internal.jobs.schedule.Pause;
 import io.clusterboot.internal.jobs.schedule.RunLedger;
 import io.clusterboot.internal.logging.Notices;
@@ -22,11 +20,9 @@ import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests for {@link KeptPauses} beside members that keep no suspensions.
+ * Tests for {@link KeptPauses}.
  */
 class KeptPausesTests {
-
-	private static final NodeId OLDER = new NodeId(new NodeAddress("older", 1), 1);
 
 	private static final List<Pause> ALL_JOBS = List.of(new Pause(null, null));
 
@@ -57,25 +53,6 @@ class KeptPausesTests {
 		// another owner has resumed the job, and has told only the leader
 		assertThat(takeOver(false).isPaused("pay", "bean")).isFalse();
 		assertThat(takeOver(true).isPaused("pay", "bean")).isFalse();
-	}
-
-	@Test
-	void aPauseIsKeptOnlyWhileNoMemberWithItsJobCanEndItUnnoticed() {
-		RunLedger ledger = takeOver(true);
-		given(this.suspensions.unsupported()).willReturn(Set.of(OLDER));
-		haveTheJob(Set.of());
-		pause(ledger);
-		assertThat(this.kept).hasSize(1);
-		haveTheJob(Set.of(OLDER));
-		assertThat(this.kept).isEmpty();
-		assertThat(ledger.isPaused("pay", "bean")).isTrue();
-		haveTheJob(Set.of());
-		assertThat(this.kept).hasSize(1);
-	}
-
-	private void haveTheJob(Set<NodeId> members) {
-		given(this.board.read(any())).willReturn(members);
-		this.pauses.update("payouts");
 	}
 
 	private void pause(RunLedger ledger) {
