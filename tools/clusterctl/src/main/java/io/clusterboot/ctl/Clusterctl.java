@@ -318,17 +318,15 @@ public final class Clusterctl {
 
 	@Command(description = "Skips the scheduled runs of a job until it is resumed, and says how long the pause lasts.")
 	void pause(@Parameters(paramLabel = "JOB") Name job) {
-		// A node of 0.1.0-M5 does not say it, and stores no pause.
-		String duration = JobReport.named(jobsOf(firstNode()), job)
+		List<String> duration = JobReport.named(jobsOf(firstNode()), job)
 			.stream()
 			.findFirst()
 			.flatMap((first) -> firstNode().find("jobs/" + Report.text(first, "id")))
-			.filter((details) -> details.has("pauseDuration"))
-			.map((details) -> Report.text(details, "pauseDuration"))
-			.orElse("The pause is kept in memory. If all members stop, the job runs again after their restart");
+			.map((details) -> List.of(Report.text(details, "pauseDuration")))
+			.orElse(List.of());
 		send("pause", job);
 		printResult("'" + job.text() + "' is paused");
-		write(this.err, List.of(duration));
+		write(this.err, duration);
 	}
 
 	@Command(description = "Ends the pause of a job.")

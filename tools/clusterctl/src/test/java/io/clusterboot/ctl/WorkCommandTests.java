@@ -96,13 +96,6 @@ class WorkCommandTests {
 	}
 
 	@Test
-	void saysHowLongAPauseLasts() {
-		this.answers.put("/jobs/bill~5Bus~5D", "{ \"pauseDuration\": \"The pause is stored\" }");
-		assertThat(run("pause bill[us]")).isZero();
-		assertThat(this.err.toString().lines()).containsExactly("The pause is stored");
-	}
-
-	@Test
 	void saysHowToSeeHiddenValues() {
 		assertThat(run("locks")).isZero();
 		assertThat(this.err.toString()).isEmpty();
@@ -226,13 +219,14 @@ class WorkCommandTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-			pause bill        | 'bill' is paused
-			pause bill --json | {"message":"'bill' is paused"}
+			pause bill[us]        | 'bill[us]' is paused
+			pause bill[us] --json | {"message":"'bill[us]' is paused"}
 			""")
 	void namesTheLimitOfAPauseOnlyOnStandardError(String command, String printed) {
+		this.answers.put("/jobs/bill~5Bus~5D", "{ \"pauseDuration\": \"The pause is stored\" }");
 		assertThat(run(command)).isZero();
 		assertThat(this.out.toString().lines()).containsExactly(printed);
-		assertThat(this.err.toString()).contains("If all members stop, the job runs again");
+		assertThat(this.err.toString().lines()).containsExactly("The pause is stored");
 	}
 
 	@ParameterizedTest
