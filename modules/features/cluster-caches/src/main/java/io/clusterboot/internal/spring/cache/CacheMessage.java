@@ -45,8 +45,8 @@ sealed interface CacheMessage {
 	 * Says how the sender builds its keys.
 	 *
 	 * @param cache the name of the cache
-	 * @param formats the result of {@link Keys#formats()} after a key that is a text, or
-	 * a message of {@link ForeignKeys}
+	 * @param formats a message of {@link ForeignKeys}. A member of 0.1.0-M6 also sends
+	 * other texts, which no member reads
 	 */
 	record KeyFormats(String cache, String formats) implements CacheMessage {
 	}

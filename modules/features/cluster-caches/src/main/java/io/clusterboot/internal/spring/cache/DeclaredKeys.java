@@ -40,7 +40,7 @@ record DeclaredKeys(String application, List<String> profiles, List<Load> loads)
 			.filter((load) -> load.resolved() || naming.contains(load)
 					|| (naming.isEmpty() && load.names().stream().anyMatch(cache::contains)))
 			.toList();
-		keys.declare(this.application, naming.stream().map(Load::expression).toList());
+		keys.declareNamed(!naming.isEmpty());
 		keys.declare(KeyUse.of(this.application, this.profiles, filling.stream().map(Load::loader).toList()));
 		if (filling.stream().anyMatch(Load::generated)) {
 			keys.declareGenerator();
@@ -52,10 +52,9 @@ record DeclaredKeys(String application, List<String> profiles, List<Load> loads)
 	 *
 	 * @param names the caches that it names
 	 * @param resolved whether a resolver chooses its caches, which may then be any
-	 * @param expression its key expression and the name of its generator
 	 * @param generated whether a generator of the application builds its keys
 	 */
-	record Load(Set<String> names, boolean resolved, String expression, boolean generated, KeyUse.Loader loader) {
+	record Load(Set<String> names, boolean resolved, boolean generated, KeyUse.Loader loader) {
 
 		static Load of(CachingMethod method, List<CacheAspectSupport> aspects) {
 			CacheOperation operation = method.operation();
@@ -66,7 +65,7 @@ record DeclaredKeys(String application, List<String> profiles, List<Load> loads)
 				.map(CacheAspectSupport::getCacheResolver)
 				.anyMatch((resolver) -> resolver != null && resolver.getClass() != SimpleCacheResolver.class);
 			return new Load(operation.getCacheNames(), defaultResolver || !operation.getCacheResolver().isEmpty(),
-					expression, defaultGenerator || !operation.getKeyGenerator().isEmpty(),
+					defaultGenerator || !operation.getKeyGenerator().isEmpty(),
 					KeyUse.Loader.of(method.method(), defaultGenerator ? "default generator" : expression));
 		}
 

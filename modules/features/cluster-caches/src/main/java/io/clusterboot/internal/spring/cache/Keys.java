@@ -1,9 +1,7 @@
 package io.clusterboot.internal.spring.cache;
 
-import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.internal.logging.Notices;
@@ -31,7 +29,7 @@ final class Keys {
 
 	private volatile KeyUse declared = KeyUse.UNDECLARED;
 
-	private volatile String formats = "";
+	private volatile boolean named;
 
 	private volatile boolean generated;
 
@@ -43,9 +41,9 @@ final class Keys {
 		this.codec = codec;
 	}
 
-	/** Takes the key expressions and generators of the {@code @Cacheable} methods. */
-	void declare(String application, Collection<String> expressions) {
-		this.formats = expressions.isEmpty() ? "" : hash(application) + ":" + hash(new TreeSet<>(expressions));
+	/** Takes whether a {@code @Cacheable} method names the cache. */
+	void declareNamed(boolean named) {
+		this.named = named;
 	}
 
 	void declare(KeyUse declared) {
@@ -58,7 +56,7 @@ final class Keys {
 
 	/** If so, no declaration shows whether another member builds them alike. */
 	boolean areBuiltInCode() {
-		return this.generated || (this.formats.isEmpty() && (this.usedDirectly || this.declared.loaders().isEmpty()));
+		return this.generated || (!this.named && (this.usedDirectly || this.declared.loaders().isEmpty()));
 	}
 
 	KeyUse use() {
@@ -72,14 +70,6 @@ final class Keys {
 
 	static String hash(Object texts) {
 		return Integer.toHexString(texts.toString().hashCode());
-	}
-
-	/**
-	 * Returns the hashes of the application and its expressions; empty without any. Only
-	 * nodes of 0.1.0-M5 compare them.
-	 */
-	String formats() {
-		return this.formats;
 	}
 
 	void reportDifference() {

@@ -157,13 +157,9 @@ final class SharedCache {
 	/** Encodes a key at once, as the application may change it before the commit. */
 	private Runnable prepareSending(Object key) {
 		Invalidation invalidation = new Invalidation(this.name, this.keys.encode(key));
-		String formats = (key instanceof String) ? this.keys.formats() : "";
 		return () -> {
 			this.foreignKeys.announce();
 			this.others.send(invalidation);
-			if (!formats.isEmpty()) {
-				this.others.send(new KeyFormats(this.name, formats));
-			}
 		};
 	}
 

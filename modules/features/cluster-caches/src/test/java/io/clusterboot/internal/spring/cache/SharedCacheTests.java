@@ -478,8 +478,8 @@ class SharedCacheTests {
 
 	@Test
 	void otherKeysOfTheSameVersionClearNothing() {
-		this.two.shared.keys().declare("shop", List.of("#id"));
-		this.one.shared.keys().declare("shop", List.of("#id", "#line.id"));
+		this.two.shared.keys().declareNamed(true);
+		this.one.shared.keys().declareNamed(true);
 		this.two.load("nail", "unchanged");
 		List.of("screw", 7L, SimpleKey.EMPTY, new Price("A", List.of())).forEach(this.one.cache()::evict);
 		pass(BOUND);
