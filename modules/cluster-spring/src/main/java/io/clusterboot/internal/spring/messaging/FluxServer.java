@@ -52,10 +52,7 @@ public final class FluxServer implements AutoCloseable {
 	/** How long the client waits for elements before it receives an empty page. */
 	static final String WAIT_MILLIS_HEADER = "wait-millis";
 
-	/**
-	 * The number of elements that the subscriber waits for. Nodes of 0.1.0-M5 state none,
-	 * and can read only small pages.
-	 */
+	/** The number of elements that the subscriber waits for. */
 	static final String DEMAND_HEADER = "demand";
 
 	/** The bytes that the client accepts beyond that demand. */
@@ -189,9 +186,8 @@ public final class FluxServer implements AutoCloseable {
 		}
 		OpenFlux opened = entry.flux();
 		return switch (Request.valueOf(String.valueOf(message.headers().get(REQUEST_HEADER)))) {
-			case NEXT -> opened.next(new AdmittedAnswer(entry.trace()), number(message, DEMAND_HEADER, 1),
-					number(message, SPARE_BYTES_HEADER, Long.MAX_VALUE),
-					number(message, WAIT_MILLIS_HEADER, Long.MAX_VALUE));
+			case NEXT -> opened.next(new AdmittedAnswer(entry.trace()), number(message, DEMAND_HEADER),
+					number(message, SPARE_BYTES_HEADER), number(message, WAIT_MILLIS_HEADER));
 			case RENEW -> {
 				opened.renew();
 				yield null;
@@ -203,9 +199,8 @@ public final class FluxServer implements AutoCloseable {
 		};
 	}
 
-	private static long number(IncomingMessage message, String header, long absent) {
-		String value = message.headers().get(header);
-		return (value != null) ? Long.parseLong(value) : absent;
+	private static long number(IncomingMessage message, String header) {
+		return Long.parseLong(Objects.requireNonNull(message.headers().get(header), header));
 	}
 
 	/** Cancels each flux that a handler has opened. */

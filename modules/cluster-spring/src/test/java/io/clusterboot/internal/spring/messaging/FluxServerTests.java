@@ -1,6 +1,5 @@
 package io.clusterboot.internal.spring.messaging;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -33,9 +32,8 @@ class FluxServerTests {
 	@Test
 	void aPageGrowsWithTheDemand() throws Exception {
 		open(Flux.range(0, 10_000).map((i) -> new byte[1]));
-		assertThat(Stream.of("1", "32", "8", "1000", "1000")
-			.map((demand) -> page(Map.of(FluxServer.DEMAND_HEADER, demand)).size()))
-			.containsExactly(64, 64, 512, 512, 1000);
+		assertThat(Stream.of("1", "32", "8", "1000", "1000").map((demand) -> page(demand).size())).containsExactly(64,
+				64, 512, 512, 1000);
 		this.server.close();
 	}
 
@@ -44,21 +42,10 @@ class FluxServerTests {
 		FluxServer small = new FluxServer(new FakeCluster(), 512, this.readAhead, Runnable::run);
 		small.open(() -> Flux.just(new byte[0]).repeat(), message("", Map.of()), Trace.NONE, byte[].class::cast);
 		for (int i = 0; i < 3; i++) {
-			Object page = ((CompletableFuture<?>) small
-				.handle(message("1", Map.of(FluxServer.REQUEST_HEADER, "NEXT", FluxServer.DEMAND_HEADER, "5000"))))
-				.join();
+			Object page = ((CompletableFuture<?>) small.handle(request(1, "5000"))).join();
 			assertThat(((Arguments) page).values()).hasSizeBetween(2, 512 / 4);
 		}
 		small.close();
-	}
-
-	/** A node of 0.1.0-M5 refuses more than 255 values. */
-	@Test
-	void aClientThatStatesNoDemandGetsSmallPages() throws Exception {
-		open(Flux.range(0, 10_000).map((i) -> new byte[1]));
-		assertThat(page(Map.of())).hasSize(64);
-		assertThat(page(Map.of())).hasSize(64);
-		this.server.close();
 	}
 
 	@Test
@@ -91,15 +78,18 @@ class FluxServerTests {
 	}
 
 	private CompletableFuture<?> next(int stream) {
-		return (CompletableFuture<?>) this.server
-			.handle(message(String.valueOf(stream), Map.of(FluxServer.REQUEST_HEADER, "NEXT")));
+		return (CompletableFuture<?>) this.server.handle(request(stream, "1"));
 	}
 
-	private List<byte[]> page(Map<String, String> demand) {
-		Map<String, String> headers = new HashMap<>(demand);
-		headers.put(FluxServer.REQUEST_HEADER, "NEXT");
-		Object page = ((CompletableFuture<?>) this.server.handle(message("1", headers))).join();
+	private List<byte[]> page(String demand) {
+		Object page = ((CompletableFuture<?>) this.server.handle(request(1, demand))).join();
 		return FluxPage.decode((Arguments) page).elements();
+	}
+
+	private static IncomingMessage request(int stream, String demand) {
+		String unlimited = String.valueOf(Long.MAX_VALUE);
+		return message(String.valueOf(stream), Map.of(FluxServer.REQUEST_HEADER, "NEXT", FluxServer.DEMAND_HEADER,
+				demand, FluxServer.SPARE_BYTES_HEADER, unlimited, FluxServer.WAIT_MILLIS_HEADER, unlimited));
 	}
 
 	private static IncomingMessage message(String payload, Map<String, String> headers) {
