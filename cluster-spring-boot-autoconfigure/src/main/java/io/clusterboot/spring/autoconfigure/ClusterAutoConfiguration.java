@@ -85,7 +85,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnClass(ClusterRuntime.class)
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
 @EnableConfigurationProperties({ ClusterProperties.class, ClusterReadinessProperties.class,
-		ClusterShutdownProperties.class, ClusterTimeoutProperties.class, ClusterWatchdogProperties.class })
+		ClusterShutdownProperties.class, ClusterWatchdogProperties.class })
 @Import({ ClusterSettingsConfiguration.class, ClusterTransportConfiguration.class,
 		SecretSanitizingConfiguration.class })
 public final class ClusterAutoConfiguration {

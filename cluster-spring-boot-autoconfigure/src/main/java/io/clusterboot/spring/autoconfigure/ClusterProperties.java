@@ -10,12 +10,10 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.settings.OnForeignCluster;
 import io.clusterboot.settings.OnRemoved;
-import io.clusterboot.settings.QuorumSettings;
 import io.clusterboot.settings.ReachabilityRule;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.StringUtils;
 
@@ -97,6 +95,10 @@ import org.springframework.util.StringUtils;
  * CPU limit. After a real failure, the time until another member takes over a job, a lock
  * or an entity grows by the same factor. Jobs, locks and entities tolerate the longer
  * pauses only once all members have the higher value.
+ * @param formerTimeoutFactor Value that 'clusterboot.timeout-factor' had before you
+ * lowered it. Set this property in the update that lowers the factor, if all seed nodes
+ * restart at once. The restarted seed nodes then wait for work that still runs with the
+ * longer timeouts. Remove the property in a later update.
  */
 @ConfigurationProperties("clusterboot")
 public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable String name, @Nullable String host,
@@ -108,7 +110,7 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 		@DefaultValue("7s") Duration weaklyUpAfter, @DefaultValue("5s") Duration formationTimeout,
 		@Nullable Duration joinTimeout, @DefaultValue("2s") Duration shutdownDelay,
 		@DefaultValue("rejoin") OnRemoved onRemoved, @DefaultValue("merge") OnForeignCluster onForeignCluster,
-		@DefaultValue("1") int timeoutFactor) {
+		@DefaultValue("1") int timeoutFactor, @DefaultValue("1") int formerTimeoutFactor) {
 
 	/**
 	 * Creates the properties without the empty entries of lists.
@@ -156,22 +158,6 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	public record Security(@DefaultValue("false") boolean insecure, @DefaultValue("false") boolean allowCommands,
 			@Nullable String secret, @DefaultValue List<String> acceptedSecrets) {
 
-		/**
-		 * Creates the properties.
-		 */
-		@ConstructorBinding
-		public Security {
-		}
-
-		/**
-		 * Creates the properties without a secret.
-		 * @param insecure whether to allow addresses other than loopback without TLS
-		 * @param allowCommands whether to accept commands on the cluster port
-		 */
-		public Security(boolean insecure, boolean allowCommands) {
-			this(insecure, allowCommands, null, List.of());
-		}
-
 		@Override
 		public String toString() {
 			return "Security[insecure=%s, allowCommands=%s, secret=%s, acceptedSecrets=%s]".formatted(this.insecure,
@@ -215,25 +201,6 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	public record Quorum(@DefaultValue("seeds") QuorumMode mode, @DefaultValue("10m") VoteExpiry expireAfter,
 			@DefaultValue("30s") Duration crashExpireAfter, @DefaultValue("false") boolean keysAfterExpiry,
 			@DefaultValue("60s") Duration longLease) {
-
-		/**
-		 * Creates the properties.
-		 */
-		@ConstructorBinding
-		public Quorum {
-		}
-
-		/**
-		 * Creates the properties with default values for the remaining components.
-		 * @param mode the voters
-		 * @param expireAfter the time after which the vote of a silent seed node expires
-		 * @param crashExpireAfter the time after which the vote of a seed node that
-		 * refuses connections expires
-		 */
-		public Quorum(QuorumMode mode, VoteExpiry expireAfter, Duration crashExpireAfter) {
-			this(mode, expireAfter, crashExpireAfter, QuorumSettings.DEFAULT.keysAfterExpiry(),
-					QuorumSettings.DEFAULT.longLease());
-		}
 
 	}
 

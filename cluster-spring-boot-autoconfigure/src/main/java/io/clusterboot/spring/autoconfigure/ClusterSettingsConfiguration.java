@@ -90,9 +90,7 @@ class ClusterSettingsConfiguration {
 		builder.formationTimeout(properties.formationTimeout());
 		builder.joinTimeout(properties.joinTimeout());
 		builder.timeoutFactor(properties.timeoutFactor());
-		builder.formerTimeoutFactor(Binder.get(environment)
-			.bindOrCreate("clusterboot", ClusterTimeoutProperties.class)
-			.formerTimeoutFactor());
+		builder.formerTimeoutFactor(properties.formerTimeoutFactor());
 		builder.onRemoved(properties.onRemoved());
 		builder.onForeignCluster(properties.onForeignCluster());
 		builder.failureDetector(failureDetector(properties.failureDetector()));

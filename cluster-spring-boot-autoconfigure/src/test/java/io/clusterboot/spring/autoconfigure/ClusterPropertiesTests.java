@@ -50,7 +50,7 @@ class ClusterPropertiesTests {
 			assertThat(properties.ssl().isActive()).isFalse();
 			assertThat(properties.security().insecure()).isFalse();
 			assertThat(properties.quorum()).isEqualTo(new ClusterProperties.Quorum(QuorumMode.SEEDS,
-					new VoteExpiry(Duration.ofMinutes(10)), Duration.ofSeconds(30)));
+					new VoteExpiry(Duration.ofMinutes(10)), Duration.ofSeconds(30), false, Duration.ofSeconds(60)));
 			assertThat(properties.downing())
 				.isEqualTo(new ClusterProperties.Downing(null, Duration.ofSeconds(2), false));
 			assertThat(properties.joinTimeout()).isNull();
@@ -91,7 +91,7 @@ class ClusterPropertiesTests {
 				assertThat(properties.minMembersByRole()).isEqualTo(Map.of("worker", 2));
 				assertThat(properties.metadata()).isEqualTo(Map.of("zone", "eu-1"));
 				assertThat(properties.quorum()).isEqualTo(new ClusterProperties.Quorum(QuorumMode.WITNESS,
-						new VoteExpiry(Duration.ofMinutes(20)), Duration.ofMinutes(1)));
+						new VoteExpiry(Duration.ofMinutes(20)), Duration.ofMinutes(1), false, Duration.ofSeconds(60)));
 				assertThat(properties.downing())
 					.isEqualTo(new ClusterProperties.Downing(Duration.ofSeconds(12), Duration.ofSeconds(1), true));
 				assertThat(properties.failureDetector())

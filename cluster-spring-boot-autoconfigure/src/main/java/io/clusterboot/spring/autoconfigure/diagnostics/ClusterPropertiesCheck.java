@@ -20,7 +20,6 @@ import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ClusterReadinessProperties;
 import io.clusterboot.spring.autoconfigure.ClusterShutdownProperties;
-import io.clusterboot.spring.autoconfigure.ClusterTimeoutProperties;
 import io.clusterboot.spring.autoconfigure.ClusterWatchdogProperties;
 import io.clusterboot.spring.autoconfigure.VoteExpiry;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
@@ -75,7 +74,7 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	private static final String VARIABLE_PREFIX = "CLUSTERBOOT_";
 
 	private static final List<Class<?>> PROPERTIES = List.of(ClusterProperties.class, ClusterShutdownProperties.class,
-			ClusterTimeoutProperties.class, ClusterRouterProperties.class, OtherProperties.class);
+			ClusterRouterProperties.class, OtherProperties.class);
 
 	private static final Pattern SEED_NODES_WITH_WRONG_PREFIX = Pattern.compile("cluster\\.seed[-.]?nodes(\\[.*)?");
 
