@@ -505,10 +505,7 @@ public final class Bootstrap {
 		return members.isEmpty() ? this.awaited.lowerNode(this.contacts, waited(now)) : members;
 	}
 
-	/**
-	 * A group beside these nodes could never meet them, and those of release 0.1.0-M5
-	 * lead without the witness.
-	 */
+	/** A group beside these nodes could never meet them. */
 	private List<NodeAddress> onOtherMachines() {
 		return LoopbackSeeds.areReplacedByWitness(this.settings) ? this.awaited.earlierElsewhere() : List.of();
 	}

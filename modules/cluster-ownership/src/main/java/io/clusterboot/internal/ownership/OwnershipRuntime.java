@@ -476,9 +476,8 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 			return List.of();
 		}
 		return List.of(new Problem(Problem.Type.SILENT_LEADER, "The leader does not answer: " + leader.address()
-				+ " grants this member no job, lock or entity. Check that this member can connect to it. If it runs "
-				+ "0.1.0-M5 with clusterboot.messaging.enabled=false, or excludes auto-configurations of Cluster Boot, "
-				+ "change that and restart it"));
+				+ " grants this member no job, lock or entity. Check that this member can connect to it, and that it is "
+				+ "not overloaded. If it excludes auto-configurations of Cluster Boot, include them and restart it"));
 	}
 
 	/** Interrupts work that still runs under a key, as its lease is no longer renewed. */

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads an entry of a stored checkpoint in version 1 of the format:
- * {@code method[ cron expression][#number]=milliseconds[*]}. Releases up to 0.1.0-M5 have
- * written such entries, and this build writes none.
+ * {@code method[ cron expression][#number]=milliseconds[*]}. This build writes no such
+ * entries, but what earlier releases have stored must stay readable.
  *
  * @param name all before the equals sign
  * @param time the last run. For a cron expression that has not run yet, the time at which

@@ -39,7 +39,7 @@ class StoredCheckpointTests {
 	private static final String BOTH_VERSIONS = "migrate=1798286400000;nightly 0 0 2 * * *=1798336800000*;"
 			+ "poll=1798372800250;/2=FiMdbVzN" + RECORDS;
 
-	/** 0.1.0-M5 reads all of this in a rollback, as it writes it for many schedules. */
+	/** The form that 0.1.0-M6 writes, and reads in a rollback. */
 	private static final String VERSION_2 = "/2=47DEQpj8" + RECORDS;
 
 	private final List<Schedule> schedules = List

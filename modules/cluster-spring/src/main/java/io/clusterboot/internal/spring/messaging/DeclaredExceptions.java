@@ -209,8 +209,8 @@ public final class DeclaredExceptions {
 	}
 
 	/**
-	 * Returns what is certain of a failure that comes from a listener or from 0.1.0-M5:
-	 * no field, and not which methods a subclass overrides.
+	 * Returns what is certain of a failure that has no details, as that of a listener: no
+	 * field, and not which methods a subclass overrides.
 	 */
 	private Map<String, String> withoutDetails(HandlerFailedException failure) {
 		String message = failure.failureMessage();

@@ -139,8 +139,7 @@ final class DirectCalls implements AutoCloseable {
 				.get(), "");
 		}
 		catch (ExecutionException ex) {
-			// such an owner has not started the job yet, or has a version that cannot
-			// yield
+			// such an owner has not started the job yet
 			boolean unaware = ex.getCause() instanceof UndeliveredException undelivered
 					&& undelivered.reason() == UndeliveredException.Reason.NO_HANDLER;
 			return unaware ? "" : String.valueOf(ex.getCause());

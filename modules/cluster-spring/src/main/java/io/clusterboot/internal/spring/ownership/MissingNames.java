@@ -10,8 +10,7 @@ import org.springframework.util.StringUtils;
 
 /**
  * Refuses each {@link OnOneMember @OnOneMember} without a name. The start fails once for
- * all of them, with the names that earlier releases derive from their places.
- * Thread-safe.
+ * all of them, and suggests their places as names. Thread-safe.
  */
 final class MissingNames {
 
@@ -46,8 +45,8 @@ final class MissingNames {
 				"has no name. After a renaming of its code, old and new members would both do the work",
 				"Write " + annotations + ", with value = before the name if there are other attributes"
 						+ (annotations.contains("$") ? ", and in Kotlin with \\$ for $" : "")
-						+ ". With exactly these names, work that is already deployed keeps its owner and its last run. "
-						+ "Beans that inherit one annotation need one each. New work can have any name");
+						+ ". Any other name will do, but do not change it later. "
+						+ "Beans that inherit one annotation need one each");
 	}
 
 }

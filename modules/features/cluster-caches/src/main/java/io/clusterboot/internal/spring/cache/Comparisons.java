@@ -71,9 +71,6 @@ final class Comparisons {
 		return hash;
 	}
 
-	/**
-	 * The other hash, which a node of 0.1.0-M5 sends for a small value, never matches.
-	 */
 	private static boolean matches(String hash, @Nullable Object value) {
 		return !hash.equals(QuickHash.NONE) && hash.equals(QuickHash.forValues().of(value));
 	}

@@ -52,7 +52,7 @@ final class QuickHash {
 	/** Eight characters or 64 bytes count as one object. */
 	static final int MAX_OBJECTS = 2_000_000;
 
-	/** By it, a node of 0.1.0-M5 tells this hash from its other one. */
+	/** Nodes of 0.1.0-M6 compare whole hashes, and theirs begin with this prefix. */
 	private static final String PREFIX = "~";
 
 	private static final int MAX_DEPTH = 128;

@@ -149,7 +149,7 @@ final class CronPromises {
 			received.relies = !progress.promise().isForGood();
 		}
 		else if (announcement.content().listed() != null) {
-			// its type has no cron schedule, or it is of 0.1.0-M5
+			// its type has no cron schedule
 			received.relies = false;
 		}
 		return true;

@@ -55,7 +55,7 @@ public record ShardAnnouncement(long version, long seen, boolean unconfirmed, Co
 	 * @param failed see {@link FailingShards#failed}
 	 * @param lent see {@link FailingShards#lent}
 	 * @param handed the last times of the shards that it is about to release
-	 * @param progress null if its type has no cron schedule, or if it is of 0.1.0-M5
+	 * @param progress null if its type has no cron schedule
 	 */
 	public record Listed(boolean working, BitSet failed, BitSet lent, List<ShardTimes> handed,
 			@Nullable Progress progress) {
