@@ -63,16 +63,6 @@
 			<version>${japicmp.version}</version>
 			<scope>test</scope>
 		</dependency>
-		<dependency>
-			<groupId>com.tngtech.archunit</groupId>
-			<artifactId>archunit</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.junit.platform</groupId>
-			<artifactId>junit-platform-launcher</artifactId>
-			<scope>test</scope>
-		</dependency>
 		<!-- For Replica. With the starter for JDBC, each sample in a test would need a database. -->
 		<dependency>
 			<groupId>com.zaxxer</groupId>
@@ -153,7 +143,6 @@
 					<excludes>
 						<!-- They need the released build. .ci/released makes it and names them. -->
 						<exclude>**/Released*IT.java</exclude>
-						<exclude>**/ReleaseTestsIT.java</exclude>
 					</excludes>
 				</configuration>
 				<executions>

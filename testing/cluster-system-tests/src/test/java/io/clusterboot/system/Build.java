@@ -30,8 +30,6 @@ enum Build {
 	/** A line of {@code mvn dependency:list}, unless only tests use the library. */
 	private static final Pattern LIBRARY = Pattern.compile(":(compile|runtime|provided):(.+\\.jar)( \\(optional\\))?");
 
-	private static final Pattern ANY_LIBRARY = Pattern.compile(":(?:compile|runtime|provided|test):(.+\\.jar)");
-
 	private final Path root;
 
 	Build(String directory) {
@@ -88,33 +86,6 @@ enum Build {
 			.concat(Stream.of(RELEASED.file(APPLICATION + "/target/released-application.jar")),
 					libraries(APPLICATION).map(Library::jar))
 			.toList();
-	}
-
-	/**
-	 * Returns a module's tests and fixtures as in the release, and its classes and
-	 * libraries as in this build.
-	 */
-	static Stream<Path> classPathOfReleasedTests(String module) {
-		return Stream
-			.of(Stream.of(RELEASED.file(module + "/target/test-classes"), PRESENT.file(module + "/target/classes")),
-					RELEASED.testLibraries(module).filter(Build::isTestJar),
-					PRESENT.testLibraries(heirOf(module)).filter((jar) -> !isTestJar(jar)))
-			.flatMap((paths) -> paths);
-	}
-
-	/** The release tests all features in its auto-configuration. */
-	private static String heirOf(String module) {
-		return module.equals("cluster-spring-boot-autoconfigure") ? "cluster-application-tests" : module;
-	}
-
-	private Stream<Path> testLibraries(String module) {
-		return ANY_LIBRARY.matcher(read(module + "/target/dependencies.txt"))
-			.results()
-			.map((match) -> Path.of(match.group(1)));
-	}
-
-	private static boolean isTestJar(Path jar) {
-		return jar.toString().endsWith("-tests.jar");
 	}
 
 	private Stream<Library> libraries(String module) {

@@ -83,7 +83,7 @@ final class UpgradeSteps {
 	}
 
 	/** Returns the entries that the list lacks for some changes. */
-	List<String> unlisted(Kind kind, Collection<String> changes) {
+	private List<String> unlisted(Kind kind, Collection<String> changes) {
 		return changes.stream()
 			.filter((change) -> !covers(kind, change))
 			.map((change) -> kind + " " + change)
@@ -99,7 +99,7 @@ final class UpgradeSteps {
 	/** The first word of an entry. One comparison checks each kind. */
 	enum Kind {
 
-		API, ARTIFACT, PROPERTY, ENDPOINT, HEALTH, METER, OPTION, FIELD, CHART, TEST;
+		API, ARTIFACT, PROPERTY, ENDPOINT, HEALTH, METER, OPTION, FIELD, CHART;
 
 		@Override
 		public String toString() {

@@ -30,8 +30,8 @@ class UpgradeStepsTests {
 			# A comment
 			[Replace clusterboot.old]
 			property clusterboot.old
-			test OldTests
-			test NewTests#binds
+			api Old
+			api New#bind
 			""", CHANGELOG);
 
 	@Test
@@ -41,8 +41,8 @@ class UpgradeStepsTests {
 
 	@Test
 	void listedChangesPass() {
-		assertThatNoException().isThrownBy(() -> this.steps.assertListsExactly(Kind.TEST,
-				List.of("OldTests#first", "OldTests#second", "NewTests#binds")));
+		assertThatNoException().isThrownBy(() -> this.steps.assertListsExactly(Kind.API,
+				List.of("Old#first", "Old#second", "New#bind")));
 	}
 
 	@Test
@@ -54,13 +54,13 @@ class UpgradeStepsTests {
 
 	@Test
 	void entryThatMatchesNothingFails() {
-		assertThatThrownBy(() -> this.steps.assertListsExactly(Kind.TEST, List.of("OldTests#first")))
-			.hasMessageContaining("test NewTests#binds");
+		assertThatThrownBy(() -> this.steps.assertListsExactly(Kind.API, List.of("Old#first")))
+			.hasMessageContaining("api New#bind");
 	}
 
 	@Test
 	void entryCoversNeitherALongerNameNorAnotherKind() {
-		assertThat(this.steps.covers(Kind.TEST, "NewTests#bindsLists")).isFalse();
+		assertThat(this.steps.covers(Kind.API, "New#bindLists")).isFalse();
 		assertThat(this.steps.covers(Kind.PROPERTY, "clusterboot.old.timeout")).isFalse();
 		assertThat(this.steps.covers(Kind.METER, "clusterboot.old")).isFalse();
 	}
@@ -68,18 +68,18 @@ class UpgradeStepsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "Unknown", "Not a step", "A step of the release" })
 	void stepThatTheChangelogLacksSinceTheReleaseFails(String title) {
-		assertThatThrownBy(() -> new UpgradeSteps("[" + title + "]\ntest OldTests", CHANGELOG))
+		assertThatThrownBy(() -> new UpgradeSteps("[" + title + "]\napi Old", CHANGELOG))
 			.hasMessageContaining("upgrade steps in CHANGELOG.md");
 	}
 
 	@Test
 	void entryWithoutAStepFails() {
-		assertThatThrownBy(() -> new UpgradeSteps("test OldTests", CHANGELOG))
+		assertThatThrownBy(() -> new UpgradeSteps("api Old", CHANGELOG))
 			.hasMessageContaining("follows the [title] of a step");
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "tests OldTests", "test" })
+	@ValueSource(strings = { "apis Old", "api" })
 	void entryWithoutAKindOrANameFails(String entry) {
 		assertThatThrownBy(() -> new UpgradeSteps("[Replace clusterboot.old]\n" + entry, CHANGELOG))
 			.hasMessageContaining("is not one of");
