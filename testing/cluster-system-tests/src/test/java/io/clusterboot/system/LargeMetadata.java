@@ -5,42 +5,36 @@ import java.util.List;
 
 import tools.jackson.databind.JsonNode;
 
-/**
- * Metadata of an exact size for a node of a {@link Shop}.
- *
- * @param bytes the size of the application's keys and values together
- */
-record LargeMetadata(int bytes) {
+/** All the metadata that an application may have, for a node of a {@link Shop}. */
+final class LargeMetadata {
 
-	/** All that an application may have. */
-	static final LargeMetadata LIMIT = new LargeMetadata(3072);
+	/** The limit for the application's keys and values together. */
+	private static final int BYTES = 3072;
+
+	private static final String NOTES = "n".repeat(BYTES - ("zone" + "north" + "notes").length());
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
+	private LargeMetadata() {
+	}
+
 	/** Sets it for the next starts of a node. */
-	void giveTo(ClusterProcess node) {
-		node.withProperty("clusterboot.metadata.zone", "north").withProperty("clusterboot.metadata.notes", notes());
+	static void giveTo(ClusterProcess node) {
+		node.withProperty("clusterboot.metadata.zone", "north").withProperty("clusterboot.metadata.notes", NOTES);
 	}
 
-	private String notes() {
-		return "n".repeat(this.bytes - ("zone" + "north" + "notes").length());
-	}
-
-	/**
-	 * Waits until all nodes see the entries of a member. A member of this build also
-	 * shows the name of its application, which the release omits beyond 2 KiB.
-	 */
-	void awaitOf(ClusterProcess member, Build build, List<ClusterProcess> observers) {
+	/** Waits until all nodes see the entries of a member, and its application's name. */
+	static void awaitOf(ClusterProcess member, List<ClusterProcess> observers) {
 		for (ClusterProcess observer : observers) {
 			String path = "/actuator/cluster/" + member.address();
-			Fleet.until(() -> observer.get(path).filter((json) -> isIn(json.path("metadata"), build)).isPresent(),
-					TIMEOUT, () -> "%s sees all metadata of %s: %s".formatted(observer, member, observer.get(path)));
+			Fleet.until(() -> observer.get(path).filter((json) -> isIn(json.path("metadata"))).isPresent(), TIMEOUT,
+					() -> "%s sees all metadata of %s: %s".formatted(observer, member, observer.get(path)));
 		}
 	}
 
-	private boolean isIn(JsonNode metadata, Build build) {
-		return metadata.path("zone").asString("").equals("north") && metadata.path("notes").asString("").equals(notes())
-				&& (build == Build.RELEASED || metadata.path("clusterboot.application").asString("").equals("shop"));
+	private static boolean isIn(JsonNode metadata) {
+		return metadata.path("zone").asString("").equals("north") && metadata.path("notes").asString("").equals(NOTES)
+				&& metadata.path("clusterboot.application").asString("").equals("shop");
 	}
 
 }

@@ -3,7 +3,6 @@ package io.clusterboot.system;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,20 +13,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A member of the release and one of this build exchange times and other values as
- * messages, calls of services and entities, and events. No value may arrive worse than
- * within the release. A call to the own member shows that, as it is encoded like others.
+ * messages, calls of services and entities, and events. Each value must arrive exactly.
  */
 class ReleasedPayloadsIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-	private static final int EXACT = 2;
-
 	@ParameterizedTest
 	@ValueSource(strings = { "default-property-inclusion=always",
 			"default-property-inclusion=non_empty time-zone=America/Lima date-format=yyyy-MM-dd "
 					+ "datatype.datetime.write-dates-as-timestamps=true write.write-bigdecimal-as-plain=true" })
-	void noValueArrivesWorseThanWithinTheRelease(String settings, @TempDir Path directory) throws Exception {
+	void eachValueArrivesExactly(String settings, @TempDir Path directory) throws Exception {
 		Shop shop = new Shop(directory);
 		ClusterProcess released = shop.node("payloads-released", Build.RELEASED);
 		ClusterProcess present = shop.node("payloads-present", Build.PRESENT);
@@ -40,46 +36,33 @@ class ReleasedPayloadsIT {
 			fleet.startAndAgree(2);
 			Fleet.until(() -> nodes.stream().allMatch(ClusterProcess::isReady), TIMEOUT, () -> "readiness");
 			for (String way : List.of("message", "service", "entity")) {
-				JsonNode withinRelease = call(way, released, released);
-				assertThat(withinRelease.at("/argument/made").asInt()).as("offset in the release").isLessThan(EXACT);
-				assertNoWorse(call(way, released, present), withinRelease, way + " to this build");
-				assertNoWorse(call(way, present, released), withinRelease, way + " to the release");
-				call(way, present, present).forEach(ReleasedPayloadsIT::assertExact);
+				assertCallIsExact(way, released, present);
+				assertCallIsExact(way, present, released);
 			}
 			nodes.forEach((node) -> Shop.call(node, "POST", "/bookings/events"));
 			for (ClusterProcess node : nodes) {
 				Fleet.until(() -> events(node).size() == nodes.size(), TIMEOUT, () -> "both events at " + node);
-				events(node).forEach(ReleasedPayloadsIT::assertExact);
+				assertExact(events(node), "events at " + node);
 				assertThat(node.log()).as("log of %s", node).noneMatch((line) -> line.contains("[messaging.json-"));
 			}
 		}
 	}
 
-	/** Waits until the receiver gets such calls, and returns the grades of one. */
-	private static JsonNode call(String way, ClusterProcess sender, ClusterProcess receiver) {
-		AtomicReference<JsonNode> grades = new AtomicReference<>();
+	/** Waits until the receiver gets such calls, and checks one of them. */
+	private static void assertCallIsExact(String way, ClusterProcess sender, ClusterProcess receiver) {
 		Fleet.until(() -> {
-			grades.set(Shop.call(sender, "POST", "/bookings/" + way + "/" + receiver.pid()));
-			return !grades.get().isEmpty();
+			JsonNode result = Shop.call(sender, "POST", "/bookings/" + way + "/" + receiver.pid());
+			assertExact(result.path("differences"), way + " to " + receiver);
+			return result.has("answered");
 		}, TIMEOUT, () -> "an answer of " + receiver + " to a call of the kind " + way);
-		return grades.get();
 	}
 
 	private static JsonNode events(ClusterProcess node) {
 		return Shop.call(node, "GET", "/bookings/events");
 	}
 
-	private static void assertNoWorse(JsonNode grades, JsonNode withinRelease, String what) {
-		for (String part : List.of("argument", "answer")) {
-			assertThat(withinRelease.required(part).properties()).isNotEmpty()
-				.allSatisfy((field) -> assertThat(grades.required(part).required(field.getKey()).asInt())
-					.as("%s in the %s of the %s", field.getKey(), part, what)
-					.isGreaterThanOrEqualTo(field.getValue().asInt()));
-		}
-	}
-
-	private static void assertExact(JsonNode grades) {
-		assertThat(grades.values()).as("%s", grades).extracting(JsonNode::asInt).containsOnly(EXACT);
+	private static void assertExact(JsonNode differences, String what) {
+		assertThat(differences.valueStream().flatMap(JsonNode::valueStream)).as(what).isEmpty();
 	}
 
 }

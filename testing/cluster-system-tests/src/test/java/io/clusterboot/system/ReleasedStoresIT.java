@@ -48,7 +48,7 @@ class ReleasedStoresIT {
 			ORDER BY 1""";
 
 	private static final String LEASE_ROWS = "SELECT concat_ws(' ', lease_owner, lease_token) FROM clusterboot_lease "
-			+ "WHERE lease_name NOT LIKE '#server:%'";
+			+ "ORDER BY lease_name";
 
 	/** The token and the times differ between two runs, so they stand as differences. */
 	private static final String ENTRY_ROWS = """

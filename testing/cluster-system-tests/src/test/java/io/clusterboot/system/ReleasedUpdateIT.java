@@ -52,9 +52,8 @@ class ReleasedUpdateIT {
 	private static final Duration PERIOD = Duration.ofSeconds(5);
 
 	/** The cron jobs, each with the second of the period in which it is due. */
-	private static final Map<Kind, Integer> CRON_JOBS = Map.of(Kind.REPORT, 0, Kind.UNNAMED_METHOD, 1,
-			Kind.UNNAMED_CLASS, 2, Kind.NAMED_CLASS_FIRST, 3, Kind.NAMED_CLASS_SECOND, 4, Kind.NORTH_TENANT, 4,
-			Kind.SOUTH_TENANT, 4);
+	private static final Map<Kind, Integer> CRON_JOBS = Map.of(Kind.REPORT, 0, Kind.ZONED, 1, Kind.FIRST_OF_PAIR, 2,
+			Kind.SECOND_OF_PAIR, 3, Kind.NORTH_TENANT, 4, Kind.SOUTH_TENANT, 4);
 
 	private static final Duration DELAY = Duration.ofSeconds(8);
 
@@ -116,7 +115,7 @@ class ReleasedUpdateIT {
 				for (ClusterProcess node : fleet.nodes()) {
 					replace(fleet, load, customers, node, build);
 					awaitMetadata(fleet);
-					LargeMetadata.LIMIT.awaitOf(fleet.node(0), this.shop.buildOf(fleet.node(0)), fleet.nodes());
+					LargeMetadata.awaitOf(fleet.node(0), fleet.nodes());
 					sendNotices(fleet, build + "-" + fleet.nodes().indexOf(node));
 					checkHistory(fleet, node);
 					mixed.check();
@@ -154,7 +153,7 @@ class ReleasedUpdateIT {
 			nodes.add(this.shop.node("update-" + i, Build.RELEASED, databaseUrl));
 		}
 		MixedCluster.assignRoles(nodes);
-		LargeMetadata.LIMIT.giveTo(nodes.get(0));
+		LargeMetadata.giveTo(nodes.get(0));
 		// While the first and the last node restart, both other nodes have the same
 		// build.
 		this.seeds = List.of(nodes.get(0), nodes.get(2));

@@ -142,8 +142,11 @@ final class Shop {
 		/** A job that is due every three seconds, or each {@code shop.period}. */
 		REPORT,
 
-		/** Cron jobs with other kinds of names, on nodes with {@code shop.period}. */
-		UNNAMED_METHOD, UNNAMED_CLASS, NAMED_CLASS_FIRST, NAMED_CLASS_SECOND,
+		/** A cron job with a time zone, on nodes with {@code shop.period}. */
+		ZONED,
+
+		/** The two cron jobs of one singleton, on the same nodes. */
+		FIRST_OF_PAIR, SECOND_OF_PAIR,
 
 		/** The cron jobs of two beans of one class, on the same nodes. */
 		NORTH_TENANT, SOUTH_TENANT,

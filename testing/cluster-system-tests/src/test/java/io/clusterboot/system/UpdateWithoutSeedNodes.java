@@ -81,7 +81,7 @@ final class UpdateWithoutSeedNodes {
 		}
 		nodes.forEach((node) -> node.with("--clusterboot.contact-points.jdbc=true",
 				"--clusterboot.security.secret=" + SECRET));
-		LargeMetadata.LIMIT.giveTo(nodes.get(0));
+		LargeMetadata.giveTo(nodes.get(0));
 		return nodes;
 	}
 
@@ -99,7 +99,7 @@ final class UpdateWithoutSeedNodes {
 			node.start();
 			customers.add(node);
 			fleet.await(fleet.nodes(), TIMEOUT, "one cluster of 3", (report) -> report.isComplete(3));
-			LargeMetadata.LIMIT.awaitOf(fleet.node(0), this.shop.buildOf(fleet.node(0)), fleet.nodes());
+			LargeMetadata.awaitOf(fleet.node(0), fleet.nodes());
 			customers.awaitRounds();
 			awaitWork();
 		}

@@ -41,8 +41,8 @@ class UpgradeStepsTests {
 
 	@Test
 	void listedChangesPass() {
-		assertThatNoException().isThrownBy(() -> this.steps.assertListsExactly(Kind.API,
-				List.of("Old#first", "Old#second", "New#bind")));
+		assertThatNoException()
+			.isThrownBy(() -> this.steps.assertListsExactly(Kind.API, List.of("Old#first", "Old#second", "New#bind")));
 	}
 
 	@Test

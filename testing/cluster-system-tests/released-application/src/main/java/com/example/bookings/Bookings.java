@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RestController;
 @ImportClusterServices(Bookings.Desk.class)
 public class Bookings {
 
-	private final List<Map<String, Integer>> events = new CopyOnWriteArrayList<>();
+	private final List<List<String>> events = new CopyOnWriteArrayList<>();
 
 	private final ApplicationContext context;
 
@@ -36,9 +36,9 @@ public class Bookings {
 		this.context = context;
 	}
 
-	/** Calls until the given process answers, and grades the argument and the answer. */
+	/** Calls until the given process answers, and returns what has arrived changed. */
 	@PostMapping("/bookings/{way}/{process}")
-	Map<String, Map<String, Integer>> call(@PathVariable String way, @PathVariable long process) {
+	Map<String, Object> call(@PathVariable String way, @PathVariable long process) {
 		Supplier<Confirmation> call = () -> switch (way) {
 			case "message" -> this.context.getBean(ClusterTemplate.class)
 				.anyMember()
@@ -51,7 +51,8 @@ public class Bookings {
 		return Stream.generate(call)
 			.limit(50)
 			.filter((answer) -> answer.process() == process)
-			.map((answer) -> Map.of("argument", answer.grades(), "answer", answer.booking().comparedWith(Booking.CALL)))
+			.map((answer) -> Map.<String, Object>of("answered", true, "differences",
+					List.of(answer.differences(), answer.booking().differencesFrom(Booking.CALL))))
 			.findFirst()
 			.orElse(Map.of());
 	}
@@ -68,11 +69,11 @@ public class Bookings {
 
 	@EventListener
 	void onEvent(Booking booking) {
-		this.events.add(booking.comparedWith(Booking.EVENT));
+		this.events.add(booking.differencesFrom(Booking.EVENT));
 	}
 
 	@GetMapping("/bookings/events")
-	List<Map<String, Integer>> events() {
+	List<List<String>> events() {
 		return this.events;
 	}
 
@@ -80,13 +81,14 @@ public class Bookings {
 	 * The answer to a booking.
 	 *
 	 * @param process the id of the process that answers
-	 * @param grades how the booking has arrived there
+	 * @param differences what has arrived there changed
 	 * @param booking the exact values, for the way back
 	 */
-	public record Confirmation(long process, Map<String, Integer> grades, Booking booking) {
+	public record Confirmation(long process, List<String> differences, Booking booking) {
 
 		static Confirmation of(Booking received) {
-			return new Confirmation(ProcessHandle.current().pid(), received.comparedWith(Booking.CALL), Booking.CALL);
+			return new Confirmation(ProcessHandle.current().pid(), received.differencesFrom(Booking.CALL),
+					Booking.CALL);
 		}
 
 	}

@@ -10,9 +10,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * A job for each way in which the release names a singleton and the record of its runs.
- * They are due in different seconds, so that some are due in each hand-over. The long
- * names are those that the release derives for an annotation without one.
+ * A job for each way in which a singleton keeps the record of its runs. The jobs are due
+ * in different seconds, so that some are due in each hand-over.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty("shop.period")
@@ -24,13 +23,13 @@ class NamedJobs {
 	}
 
 	@Bean
-	UnnamedClass unnamedClass(Work work) {
-		return new UnnamedClass(work);
+	Zoned zoned(Work work) {
+		return new Zoned(work);
 	}
 
 	@Bean
-	NamedClass namedClass(Work work) {
-		return new NamedClass(work);
+	Pair pair(Work work) {
+		return new Pair(work);
 	}
 
 	@Bean
@@ -45,14 +44,8 @@ class NamedJobs {
 
 	record Methods(Work work) {
 
-		@Scheduled(cron = "1/${shop.period} * * * * *")
-		@OnOneMember("com.example.shop.NamedJobs$Methods.unnamed")
-		void unnamed() throws IOException {
-			this.work.done("UNNAMED_METHOD");
-		}
-
 		@Scheduled(fixedDelayString = "${shop.delay}")
-		@OnOneMember("com.example.shop.NamedJobs$Methods.delayed")
+		@OnOneMember("delayed")
 		void delayed() throws IOException {
 			this.work.done("DELAYED");
 		}
@@ -65,27 +58,27 @@ class NamedJobs {
 
 	}
 
-	@OnOneMember("com.example.shop.NamedJobs$UnnamedClass")
-	record UnnamedClass(Work work) {
+	@OnOneMember("zoned")
+	record Zoned(Work work) {
 
-		@Scheduled(cron = "2/${shop.period} * * * * *", zone = "Asia/Tokyo")
+		@Scheduled(cron = "1/${shop.period} * * * * *", zone = "Asia/Tokyo")
 		void run() throws IOException {
-			this.work.done("UNNAMED_CLASS");
+			this.work.done("ZONED");
 		}
 
 	}
 
 	@OnOneMember("accounts")
-	record NamedClass(Work work) {
+	record Pair(Work work) {
 
-		@Scheduled(cron = "3/${shop.period} * * * * *")
+		@Scheduled(cron = "2/${shop.period} * * * * *")
 		void first() throws IOException {
-			this.work.done("NAMED_CLASS_FIRST");
+			this.work.done("FIRST_OF_PAIR");
 		}
 
-		@Scheduled(cron = "4/${shop.period} * * * * *")
+		@Scheduled(cron = "3/${shop.period} * * * * *")
 		void second() throws IOException {
-			this.work.done("NAMED_CLASS_SECOND");
+			this.work.done("SECOND_OF_PAIR");
 		}
 
 	}
@@ -93,7 +86,7 @@ class NamedJobs {
 	record Tenant(Work work, String kind) {
 
 		@Scheduled(cron = "4/${shop.period} * * * * *")
-		@OnOneMember("com.example.shop.NamedJobs$Tenant.run")
+		@OnOneMember("tenants")
 		void run() throws IOException {
 			this.work.done(this.kind);
 		}
