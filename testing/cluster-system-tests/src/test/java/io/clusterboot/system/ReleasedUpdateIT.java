@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -282,15 +283,15 @@ class ReleasedUpdateIT {
 	}
 
 	private void checkCronJob(Kind kind, int second, Instant ended) {
-		List<Work> runs = this.shop.cronRuns(kind);
+		List<Work> runs = this.shop.done(kind);
 		RunsByDueTime byDueTime = new RunsByDueTime(PERIOD);
 		runs.forEach((run) -> byDueTime.add(run.start().minusSeconds(second), kind + " of " + run.build()));
-		long latest = runs.stream()
-			.mapToLong((run) -> run.start().minusSeconds(second).toEpochMilli() % PERIOD.toMillis())
-			.max()
-			.orElseThrow();
+		LongSummaryStatistics late = runs.stream()
+			.mapToLong((run) -> Duration.between(run.start(), run.end()).toMillis())
+			.summaryStatistics();
 		System.out.printf("measured: update and rollback: %d runs of %s, up to %d ms late%n", runs.size(), kind,
-				latest);
+				late.getMax());
+		assertThat(late.getMin()).as("ms from the due time of %s to its earliest run", kind).isNotNegative();
 		byDueTime.assertNoneRepeated();
 		byDueTime.assertNoneLost(runs.get(0).start().minusSeconds(second), ended.minusSeconds(second).minus(PERIOD));
 	}

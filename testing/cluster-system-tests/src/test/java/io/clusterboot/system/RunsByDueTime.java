@@ -11,10 +11,8 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Counts the runs of a cron job for each time at which it was due. A job of the release
- * does not know this time, so its run counts for the last one before its start. A repeat
- * is then seen if it is less than a period late, or if the job also runs for the later
- * time.
+ * Counts the runs of a cron job for each time at which it was due. A run that is added
+ * with another time counts for the last due time before it.
  */
 final class RunsByDueTime {
 

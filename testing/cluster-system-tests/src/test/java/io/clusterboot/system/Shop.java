@@ -127,15 +127,6 @@ final class Shop {
 		}
 	}
 
-	/**
-	 * Returns the runs of a cron job without the first. That run makes up for the time in
-	 * which the cluster formed, and a JVM that is still starting can begin it more than a
-	 * period late, so its start does not tell when it was due.
-	 */
-	List<Work> cronRuns(Kind kind) {
-		return done(kind).stream().skip(1).toList();
-	}
-
 	/** The kinds of work of the application. */
 	enum Kind {
 
@@ -174,7 +165,7 @@ final class Shop {
 	/**
 	 * A piece of work.
 	 *
-	 * @param start when it started
+	 * @param start when it started; for a cron run, when it was due
 	 * @param end when it ended
 	 * @param token the fencing token of the lock; 0 for other work
 	 * @param api the URL of the jar from which the node has loaded the API of Cluster

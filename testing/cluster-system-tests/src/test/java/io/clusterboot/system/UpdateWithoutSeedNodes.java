@@ -63,7 +63,7 @@ final class UpdateWithoutSeedNodes {
 		ReleasedUpdateIT.checkLock(holds);
 		ReleasedUpdateIT.checkSingleton(this.shop.done(Kind.AUCTION));
 		RunsByDueTime runs = new RunsByDueTime(PERIOD);
-		this.shop.cronRuns(Kind.REPORT).forEach((run) -> runs.add(run.start(), run.build().name()));
+		this.shop.done(Kind.REPORT).forEach((run) -> runs.add(run.start(), run.build().name()));
 		runs.assertNoneRepeated();
 		assertThat(this.shop.done(Kind.INVENTORY)).as("runs of the daily job").hasSize(1);
 		long longest = 0;

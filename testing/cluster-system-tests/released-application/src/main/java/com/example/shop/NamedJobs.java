@@ -63,7 +63,7 @@ class NamedJobs {
 
 		@Scheduled(cron = "1/${shop.period} * * * * *", zone = "Asia/Tokyo")
 		void run() throws IOException {
-			this.work.done("ZONED");
+			this.work.ran("ZONED");
 		}
 
 	}
@@ -73,12 +73,12 @@ class NamedJobs {
 
 		@Scheduled(cron = "2/${shop.period} * * * * *")
 		void first() throws IOException {
-			this.work.done("FIRST_OF_PAIR");
+			this.work.ran("FIRST_OF_PAIR");
 		}
 
 		@Scheduled(cron = "3/${shop.period} * * * * *")
 		void second() throws IOException {
-			this.work.done("SECOND_OF_PAIR");
+			this.work.ran("SECOND_OF_PAIR");
 		}
 
 	}
@@ -88,7 +88,7 @@ class NamedJobs {
 		@Scheduled(cron = "4/${shop.period} * * * * *")
 		@OnOneMember("tenants")
 		void run() throws IOException {
-			this.work.done(this.kind);
+			this.work.ran(this.kind);
 		}
 
 	}

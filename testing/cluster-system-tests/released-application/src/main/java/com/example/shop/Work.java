@@ -11,6 +11,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.LockNotAcquiredException;
+import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -42,7 +43,7 @@ class Work {
 	@Scheduled(cron = "0/${shop.period:3} * * * * *")
 	@OnOneMember("report")
 	void report() throws IOException {
-		done("REPORT");
+		ran("REPORT");
 	}
 
 	/** A new owner runs it at once, unless it can read the checkpoint of the last run. */
@@ -75,6 +76,11 @@ class Work {
 
 	void done(String kind) throws IOException {
 		append(kind, Instant.now(), 0);
+	}
+
+	/** Records a run of a cron job, with its due time as the start. */
+	void ran(String kind) throws IOException {
+		append(kind, JobRun.current().dueTime(), 0);
 	}
 
 	void append(String kind, Instant start, long token) throws IOException {
