@@ -1,6 +1,6 @@
 spring:
   application.name: shop
-  task.scheduling.pool.size: 4
+  task.scheduling.pool.size: 5
 clusterboot:
   roles: [ pricing ]
   app-version: 1.0.0

@@ -14,9 +14,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The part of {@link ReleasedUpdateIT} that checks, between two steps, that three nodes
- * of either build agree on members, roles and rate limits, and answer for each other.
+ * of either build agree on members, roles, rate limits and suspensions, and answer for
+ * each other.
  */
 final class MixedCluster {
+
+	static final int SHELVES = 12;
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
@@ -27,6 +30,8 @@ final class MixedCluster {
 	private static final int CUSTOMERS_PER_STEP = 6;
 
 	private final List<String> customersWithoutTokens = new ArrayList<>();
+
+	private final List<String> sentMailings = new ArrayList<>();
 
 	private final Fleet fleet;
 
@@ -47,6 +52,24 @@ final class MixedCluster {
 		awaitLookUps();
 		awaitShelves();
 		awaitServices();
+		checkMailings();
+		// The journal shows whether such a direct call has waited for the run of its job.
+		this.fleet.nodes().forEach((node) -> Shop.call(node, "POST", "/recount"));
+	}
+
+	/** A {@code lockAtLeastFor} holds on all nodes, also after its node has stopped. */
+	private void checkMailings() {
+		for (ClusterProcess node : this.fleet.nodes()) {
+			assertThat(this.sentMailings).as("mailings that %s sends again", node)
+				.noneMatch((mailing) -> sendsMailing(node, mailing));
+			String mailing = "mailing-" + this.sentMailings.size();
+			Fleet.until(() -> sendsMailing(node, mailing), TIMEOUT, () -> node + " sends " + mailing);
+			this.sentMailings.add(mailing);
+		}
+	}
+
+	static boolean sendsMailing(ClusterProcess node, String name) {
+		return Shop.call(node, "POST", "/mailings/" + name).asBoolean();
 	}
 
 	/** Each node knows the handlers of all members, and reaches the singleton. */
@@ -63,7 +86,7 @@ final class MixedCluster {
 					.valueStream()
 					.filter((host) -> host.path("type").asString().equals("Shelf"))
 					.mapToInt((host) -> host.path("instances").asInt(0))
-					.sum() == 12);
+					.sum() == SHELVES);
 	}
 
 	/** The listeners have received each member that came, and each one that went. */

@@ -13,7 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A member of the release and one of this build exchange times and other values as
- * messages, calls of services and entities, and events. Each value must arrive exactly.
+ * messages, calls of services and entities, and events. Each value must arrive exactly,
+ * and so must a declared exception.
  */
 class ReleasedPayloadsIT {
 
@@ -39,6 +40,10 @@ class ReleasedPayloadsIT {
 				assertCallIsExact(way, released, present);
 				assertCallIsExact(way, present, released);
 			}
+			for (String way : List.of("service", "entity")) {
+				assertExceptionIsExact(way, released, present);
+				assertExceptionIsExact(way, present, released);
+			}
 			nodes.forEach((node) -> Shop.call(node, "POST", "/bookings/events"));
 			for (ClusterProcess node : nodes) {
 				Fleet.until(() -> events(node).size() == nodes.size(), TIMEOUT, () -> "both events at " + node);
@@ -55,6 +60,14 @@ class ReleasedPayloadsIT {
 			assertExact(result.path("differences"), way + " to " + receiver);
 			return result.has("answered");
 		}, TIMEOUT, () -> "an answer of " + receiver + " to a call of the kind " + way);
+	}
+
+	private static void assertExceptionIsExact(String way, ClusterProcess sender, ClusterProcess receiver) {
+		Fleet.until(() -> {
+			String exception = Shop.send(sender, "POST", "/cancellations/" + way, "").body();
+			assertThat(exception).as("exception of the %s at %s", way, sender).startsWith("Too late for 3 nights at ");
+			return exception.endsWith(" " + receiver.pid());
+		}, TIMEOUT, () -> "an exception of " + receiver + " in a call of the kind " + way);
 	}
 
 	private static JsonNode events(ClusterProcess node) {

@@ -58,6 +58,8 @@ class ReleasedUpdateIT {
 
 	private static final Duration DELAY = Duration.ofSeconds(8);
 
+	private static final Duration SHELF_PERIOD = Duration.ofSeconds(20);
+
 	/** The jobs that run only once a day, and on command. */
 	private static final List<String> DAILY_JOBS = List.of("inventory", "export");
 
@@ -92,6 +94,7 @@ class ReleasedUpdateIT {
 
 	private void updateWithSeedNodes(Path directory) throws Exception {
 		this.shop = new Shop(directory);
+		Instant begun;
 		Instant ended;
 		try (PostgresServer server = PostgresServer.start().orElseThrow();
 				Fleet fleet = new Fleet(nodes(server.url()));
@@ -112,6 +115,7 @@ class ReleasedUpdateIT {
 			fleet.nodes().forEach((node) -> node.with("--shop.audit=true"));
 			MixedCluster mixed = new MixedCluster(fleet);
 			mixed.check();
+			begun = Instant.now();
 			for (Build build : List.of(Build.PRESENT, Build.RELEASED)) {
 				for (ClusterProcess node : fleet.nodes()) {
 					replace(fleet, load, customers, node, build);
@@ -135,6 +139,8 @@ class ReleasedUpdateIT {
 		}
 		assertThat(this.witnessUsers).as("builds that have held the lease").containsExactly(Build.values());
 		CRON_JOBS.forEach((kind, second) -> checkCronJob(kind, second, ended));
+		checkShelves(this.shop.done(Kind.SHELF), begun, ended);
+		checkNoneOverlaps(this.shop.done(Kind.RECOUNT));
 		checkDelayedJob(this.shop.done(Kind.DELAYED), ended);
 		checkLock(this.shop.done(Kind.LOCK));
 		checkSingleton(this.shop.done(Kind.AUCTION));
@@ -296,6 +302,19 @@ class ReleasedUpdateIT {
 		byDueTime.assertNoneLost(runs.get(0).start().minusSeconds(second), ended.minusSeconds(second).minus(PERIOD));
 	}
 
+	private static void checkShelves(List<Work> runs, Instant begun, Instant ended) {
+		for (int shelf = 0; shelf < MixedCluster.SHELVES; shelf++) {
+			RunsByDueTime byDueTime = new RunsByDueTime(SHELF_PERIOD);
+			for (Work run : runs) {
+				if (run.token() == shelf) {
+					byDueTime.add(run.start(), "shelf " + shelf + " of " + run.build());
+				}
+			}
+			byDueTime.assertNoneRepeated();
+			byDueTime.assertNoneLost(begun, ended.minus(SHELF_PERIOD));
+		}
+	}
+
 	/** A hand-over may delay a run, but never brings it forward. */
 	private static void checkDelayedJob(List<Work> runs, Instant ended) {
 		Duration longest = DELAY.plus(PERIOD);
@@ -310,6 +329,10 @@ class ReleasedUpdateIT {
 
 	static void checkSingleton(List<Work> times) {
 		assertThat(times).extracting(Work::build).as("owners of the singleton").contains(Build.values());
+		checkNoneOverlaps(times);
+	}
+
+	private static void checkNoneOverlaps(List<Work> times) {
 		IntStream.range(1, times.size())
 			.forEach((i) -> assertThat(times.get(i).start()).as("start of %s after %s", times.get(i), times.get(i - 1))
 				.isAfterOrEqualTo(times.get(i - 1).end()));

@@ -148,6 +148,12 @@ final class Shop {
 		/** A job that is due each second, on the same nodes. */
 		REMINDER,
 
+		/** A run or a direct call of a frequent job, on the same nodes. */
+		RECOUNT,
+
+		/** A cron run of one of twelve entities, which is due every 20 s. */
+		SHELF,
+
 		/** A job that runs at its first start, and then once a day. */
 		INVENTORY,
 
@@ -167,7 +173,7 @@ final class Shop {
 	 *
 	 * @param start when it started; for a cron run, when it was due
 	 * @param end when it ended
-	 * @param token the fencing token of the lock; 0 for other work
+	 * @param token the fencing token of the lock, the id of a shelf, or else 0
 	 * @param api the URL of the jar from which the node has loaded the API of Cluster
 	 * Boot
 	 */

@@ -57,6 +57,23 @@ public class Bookings {
 			.orElse(Map.of());
 	}
 
+	/** Returns the declared exception of a call, as it arrives. */
+	@PostMapping("/cancellations/{way}")
+	String cancel(@PathVariable String way) {
+		try {
+			if (way.equals("service")) {
+				this.context.getBean(Desk.class).cancel(3);
+			}
+			else {
+				this.context.getBean(ClusterEntities.class).get(Hotel.class, UUID.randomUUID().toString()).cancel(3);
+			}
+			return "";
+		}
+		catch (TooLateException ex) {
+			return ex.getMessage() + " for " + ex.getNights() + " nights at " + ex.getProcess();
+		}
+	}
+
 	@ClusterListener("bookings")
 	Confirmation onMessage(Booking booking) {
 		return Confirmation.of(booking);
@@ -98,11 +115,15 @@ public class Bookings {
 
 		Confirmation book(Booking booking);
 
+		void cancel(int nights) throws TooLateException;
+
 	}
 
 	public interface Hotel {
 
 		Confirmation book(Booking booking);
+
+		void cancel(int nights) throws TooLateException;
 
 	}
 
@@ -113,14 +134,24 @@ public class Bookings {
 			return Confirmation.of(booking);
 		}
 
+		@Override
+		public void cancel(int nights) throws TooLateException {
+			throw new TooLateException(ProcessHandle.current().pid(), nights);
+		}
+
 	}
 
-	@ClusterEntity(Hotel.class)
+	@ClusterEntity(value = Hotel.class, mirrorsDatabase = false)
 	static class LocalHotel implements Hotel {
 
 		@Override
 		public Confirmation book(Booking booking) {
 			return Confirmation.of(booking);
+		}
+
+		@Override
+		public void cancel(int nights) throws TooLateException {
+			throw new TooLateException(ProcessHandle.current().pid(), nights);
 		}
 
 	}

@@ -16,7 +16,7 @@ import org.springframework.beans.factory.annotation.Value;
  * Appends its deposits to a file, which it reads only when it is activated. A second
  * instance of the account would therefore count differently.
  */
-@ClusterEntity(Account.class)
+@ClusterEntity(value = Account.class, mirrorsDatabase = false)
 class StoredAccount implements Account, EntityLifecycle {
 
 	private final Path directory;
