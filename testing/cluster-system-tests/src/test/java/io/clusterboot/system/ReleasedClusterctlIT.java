@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.system.UpgradeSteps.Kind;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Compares clusterctl with that of the release, and uses each of them with the nodes of
  * the other build.
  */
+@Tag("long")
 class ReleasedClusterctlIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -1,12 +1,13 @@
 package io.clusterboot.system;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,18 +21,27 @@ class ReleasedPayloadsIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-	@ParameterizedTest
-	@ValueSource(strings = { "default-property-inclusion=always",
-			"default-property-inclusion=non_empty time-zone=America/Lima date-format=yyyy-MM-dd "
-					+ "datatype.datetime.write-dates-as-timestamps=true write.write-bigdecimal-as-plain=true" })
-	void eachValueArrivesExactly(String settings, @TempDir Path directory) throws Exception {
+	@Test
+	void eachValueArrivesExactlyWhateverTheSettingsOfJackson(@TempDir Path directory) throws IOException {
+		exchangeValues(directory, "default-property-inclusion=non_empty", "time-zone=America/Lima",
+				"date-format=yyyy-MM-dd", "datatype.datetime.write-dates-as-timestamps=true",
+				"write.write-bigdecimal-as-plain=true");
+	}
+
+	@Test
+	@Tag("long")
+	void eachValueArrivesExactlyByDefault(@TempDir Path directory) throws IOException {
+		exchangeValues(directory);
+	}
+
+	private static void exchangeValues(Path directory, String... settings) throws IOException {
 		Shop shop = new Shop(directory);
 		ClusterProcess released = shop.node("payloads-released", Build.RELEASED);
 		ClusterProcess present = shop.node("payloads-present", Build.PRESENT);
 		List<ClusterProcess> nodes = List.of(released, present);
 		for (ClusterProcess node : nodes) {
 			node.withSeeds(List.of(released)).with("--spring.main.sources=com.example.bookings.Bookings");
-			List.of(settings.split(" ")).forEach((setting) -> node.with("--spring.jackson." + setting));
+			List.of(settings).forEach((setting) -> node.with("--spring.jackson." + setting));
 		}
 		try (Fleet fleet = new Fleet(nodes)) {
 			fleet.startAndAgree(2);

@@ -128,7 +128,7 @@ class ReleasedStoresIT {
 		});
 	}
 
-	/** {@link UpdateWithoutSeedNodes} lets the builds find each other in this table. */
+	/** The update without seed nodes lets the builds find each other in this table. */
 	@Test
 	void bothBuildsWriteTheSameTableOfNodes() {
 		assertBothStoreTheSame((creator) -> {

@@ -2,7 +2,6 @@ package io.clusterboot.system;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +20,6 @@ import io.clusterboot.internal.stores.jdbc.PostgresServer;
 import io.clusterboot.system.Shop.Kind;
 import io.clusterboot.system.Shop.Work;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -34,8 +32,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@link Customers} use their entities, cache and events, and an operator their jobs.
  * {@link MixedCluster} checks the membership and further features after each step. One
  * member has all the {@link LargeMetadata metadata} that an application may have.
- * {@link UpdateWithoutSeedNodes} runs too, unless {@code released.topology} names only
- * one of {@code seeds} and {@code database}.
  */
 class ReleasedUpdateIT {
 
@@ -79,20 +75,7 @@ class ReleasedUpdateIT {
 	private int remindersBeforePause;
 
 	@Test
-	void workContinuesDuringAnUpdateAndARollback(@TempDir Path directory) throws IOException {
-		List<Executable> updates = new ArrayList<>();
-		for (String topology : System.getProperty("released.topology", "seeds,database").split(",", -1)) {
-			updates.add(switch (topology) {
-				case "seeds" -> () -> updateWithSeedNodes(directory);
-				case "database" ->
-					new UpdateWithoutSeedNodes(Files.createDirectory(directory.resolve("seedless")))::run;
-				default -> throw new IllegalArgumentException("A topology is seeds or database, not " + topology);
-			});
-		}
-		Concurrently.run(updates);
-	}
-
-	private void updateWithSeedNodes(Path directory) throws Exception {
+	void workContinuesDuringAnUpdateAndARollback(@TempDir Path directory) throws Exception {
 		this.shop = new Shop(directory);
 		Instant begun;
 		Instant ended;

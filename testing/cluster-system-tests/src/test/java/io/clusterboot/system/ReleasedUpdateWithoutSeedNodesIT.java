@@ -11,15 +11,19 @@ import java.util.List;
 import io.clusterboot.internal.stores.jdbc.PostgresServer;
 import io.clusterboot.system.Shop.Kind;
 import io.clusterboot.system.Shop.Work;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The part of {@link ReleasedUpdateIT} in which three replicas on hosts of their own have
- * only a secret and {@code clusterboot.contact-points.jdbc}. Each step replaces the
+ * The same as {@link ReleasedUpdateIT} for three replicas on hosts of their own, which
+ * have only a secret and {@code clusterboot.contact-points.jdbc}. Each step replaces the
  * leader if it has the other build, so that each build succeeds the other one.
  */
-final class UpdateWithoutSeedNodes {
+@Tag("long")
+class ReleasedUpdateWithoutSeedNodesIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
@@ -31,13 +35,11 @@ final class UpdateWithoutSeedNodes {
 
 	private static final String SECRET = "0123456789abcdef0123456789abcdef";
 
-	private final Shop shop;
+	private Shop shop;
 
-	UpdateWithoutSeedNodes(Path directory) throws IOException {
+	@Test
+	void workContinuesDuringAnUpdateAndARollback(@TempDir Path directory) throws IOException, InterruptedException {
 		this.shop = new Shop(directory);
-	}
-
-	void run() throws IOException, InterruptedException {
 		try (Network network = Network.create(3);
 				PostgresServer server = PostgresServer.start(network.machine().address()).orElseThrow();
 				Fleet fleet = new Fleet(nodes(network, server.url()));
