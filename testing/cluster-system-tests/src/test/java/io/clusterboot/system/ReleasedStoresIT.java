@@ -8,7 +8,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.stores.jdbc.Connections;
@@ -79,10 +78,12 @@ class ReleasedStoresIT {
 
 	private static final Map<Build, Store> tables = new EnumMap<>(Build.class);
 
-	/** These nodes also register as contact points, each in a schema of its own. */
 	private static final Map<Build, Store> leases = new EnumMap<>(Build.class);
 
-	/** Starts four clusters of one node, which need no witness themselves. */
+	/**
+	 * Starts a cluster of one node for each build, which needs no witness itself. Each
+	 * node also registers as a contact point, in a schema of its own.
+	 */
 	@BeforeAll
 	static void start() throws Exception {
 		server = PostgresServer.start().orElseThrow();
@@ -91,13 +92,15 @@ class ReleasedStoresIT {
 		Shop shop = new Shop(directory);
 		for (Build build : Build.values()) {
 			database.execute("CREATE SCHEMA " + build);
-			tables.put(build, new Store(shop.node("table-" + build, build, server.url())));
-			leases.put(build, new Store(shop.node("lease-" + build, build, schemaOf(build).url())
-				.with("--clusterboot.contact-points.jdbc=true", "--clusterboot.quorum.mode=none",
-						"--clusterboot.kubernetes.lease=true", "--clusterboot.kubernetes.api-server=" + api.url(),
-						"--clusterboot.kubernetes.service-account-directory=" + directory)));
+			ClusterProcess node = shop.node("stores-" + build, build, schemaOf(build).url())
+				.with("--shop.witness-url=" + server.url(), "--clusterboot.contact-points.jdbc=true",
+						"--clusterboot.quorum.mode=none", "--clusterboot.kubernetes.lease=true",
+						"--clusterboot.kubernetes.api-server=" + api.url(),
+						"--clusterboot.kubernetes.service-account-directory=" + directory);
+			tables.put(build, new Store(node, "table"));
+			leases.put(build, new Store(node, "lease"));
 		}
-		fleet = new Fleet(Stream.concat(tables.values().stream(), leases.values().stream()).map(Store::node).toList());
+		fleet = new Fleet(tables.values().stream().map(Store::node).toList());
 		fleet.nodes().forEach((node) -> node.withSeeds(List.of(node)).start());
 		fleet.nodes().forEach((node) -> fleet.awaitCluster(List.of(node), TIMEOUT.multipliedBy(5)));
 	}
@@ -329,8 +332,8 @@ class ReleasedStoresIT {
 				reading.required("tokenBound"), reading.required("keysFree"));
 	}
 
-	/** The {@code DeputyLeaseStore} of a node. */
-	private record Store(ClusterProcess node) {
+	/** A {@code DeputyLeaseStore} of a node. */
+	private record Store(ClusterProcess node, String kind) {
 
 		/** Returns the token, or a JSON null if another owner has the lease. */
 		JsonNode acquire(String name, String owner, int seconds) {
@@ -338,7 +341,7 @@ class ReleasedStoresIT {
 		}
 
 		JsonNode send(String method, String lease) {
-			return Shop.call(this.node, method, "/leases/" + lease);
+			return Shop.call(this.node, method, "/stores/" + this.kind + "/" + lease);
 		}
 
 	}
