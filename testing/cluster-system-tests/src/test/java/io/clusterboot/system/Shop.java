@@ -11,14 +11,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
-import java.util.stream.Collectors;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,8 +31,6 @@ final class Shop {
 	private final Path directory;
 
 	private final Path journal;
-
-	private final Map<ClusterProcess, Path> launchers = new HashMap<>();
 
 	private final Map<ClusterProcess, Build> builds = new ConcurrentHashMap<>();
 
@@ -58,37 +51,31 @@ final class Shop {
 
 	/** Creates a node without a database. The name is used for its log. */
 	ClusterProcess node(String name, Build build) throws IOException {
-		return create(name, build).with(
+		return withoutDatabase(create(name, build));
+	}
+
+	/** Lets a node work for this shop without a database. */
+	ClusterProcess withoutDatabase(ClusterProcess node) {
+		return node.with("--shop.directory=" + this.directory,
 				"--spring.autoconfigure.exclude=org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration");
 	}
 
 	/** Creates a node with a PostgreSQL database. */
 	ClusterProcess node(String name, Build build, String databaseUrl) throws IOException {
-		return create(name, build).with("--spring.datasource.url=" + databaseUrl,
+		return create(name, build).with("--shop.directory=" + this.directory, "--spring.datasource.url=" + databaseUrl,
 				"--spring.datasource.username=postgres");
 	}
 
 	private ClusterProcess create(String name, Build build) throws IOException {
-		Path launcher = this.directory.resolve(name + ".jar");
-		ClusterProcess node = new ClusterProcess("shop-" + name, launcher, List.of("-Xmx128m"));
-		this.launchers.put(node, launcher);
+		ClusterProcess node = ShopLauncher.node("shop-" + name);
 		deploy(node, build);
-		return node.with("--shop.directory=" + this.directory);
+		return node;
 	}
 
 	/** Sets the build for the next starts of a node that does not run. */
 	void deploy(ClusterProcess node, Build build) throws IOException {
 		this.builds.put(node, build);
-		Manifest manifest = new Manifest();
-		Attributes attributes = manifest.getMainAttributes();
-		attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-		attributes.put(Attributes.Name.MAIN_CLASS, "com.example.shop.ShopApplication");
-		attributes.put(Attributes.Name.CLASS_PATH,
-				build.applicationClassPath()
-					.stream()
-					.map((jar) -> jar.toUri().toString())
-					.collect(Collectors.joining(" ")));
-		new JarOutputStream(Files.newOutputStream(this.launchers.get(node)), manifest).close();
+		ShopLauncher.link(node, build);
 	}
 
 	/** Sends a request without a body, which must succeed, and returns the answer. */
