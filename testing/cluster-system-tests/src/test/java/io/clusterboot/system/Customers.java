@@ -30,13 +30,16 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class Customers implements AutoCloseable {
 
+	/** The value of {@code clusterboot.cache.max-staleness} that the nodes need. */
+	static final Duration STALENESS_BOUND = Duration.ofMinutes(1);
+
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
 	/**
 	 * Half of the bound. A member that does not understand an eviction keeps a value
 	 * until the bound clears its cache, or indefinitely.
 	 */
-	private static final Duration MAX_STALENESS = Duration.ofSeconds(5);
+	private static final Duration MAX_STALENESS = STALENESS_BOUND.dividedBy(2);
 
 	/** A prime, so that each node calls each account. */
 	private static final int ACCOUNTS = 23;

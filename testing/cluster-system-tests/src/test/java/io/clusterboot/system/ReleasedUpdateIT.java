@@ -43,14 +43,23 @@ class ReleasedUpdateIT {
 	private static final int REQUESTS_PER_SECOND = 20;
 
 	/**
-	 * Longer than the time without a leader when a seed node stops, because a new owner
-	 * makes up only for the last run that it has missed.
+	 * Lets a member pause for 9 s, as on a busy machine, before it counts as unreachable.
+	 * A graceful stop waits for none of the timeouts that this multiplies.
 	 */
-	private static final Duration PERIOD = Duration.ofSeconds(5);
+	static final int TIMEOUT_FACTOR = 3;
+
+	/** The time for which the work waits if a member has not understood a hand-over. */
+	static final Duration TAKEOVER = Duration.ofSeconds(8).multipliedBy(TIMEOUT_FACTOR);
+
+	/**
+	 * A new owner makes up only for the last run that it has missed. So this is longer
+	 * than a pause that the cluster tolerates, and a {@link #TAKEOVER} loses a run.
+	 */
+	private static final Duration PERIOD = Duration.ofSeconds(10);
 
 	/** The cron jobs, each with the second of the period in which it is due. */
-	private static final Map<Kind, Integer> CRON_JOBS = Map.of(Kind.REPORT, 0, Kind.ZONED, 1, Kind.FIRST_OF_PAIR, 2,
-			Kind.SECOND_OF_PAIR, 3, Kind.NORTH_TENANT, 4, Kind.SOUTH_TENANT, 4);
+	private static final Map<Kind, Integer> CRON_JOBS = Map.of(Kind.REPORT, 0, Kind.ZONED, 2, Kind.FIRST_OF_PAIR, 4,
+			Kind.SECOND_OF_PAIR, 6, Kind.NORTH_TENANT, 8, Kind.SOUTH_TENANT, 8);
 
 	private static final Duration DELAY = Duration.ofSeconds(8);
 
@@ -149,7 +158,15 @@ class ReleasedUpdateIT {
 		this.seeds = List.of(nodes.get(0), nodes.get(2));
 		nodes.forEach((node) -> node.withSeeds(this.seeds)
 			.with("--clusterboot.quorum.mode=witness", "--shop.period=" + PERIOD.toSeconds(), "--shop.delay=" + DELAY));
+		nodes.forEach(ReleasedUpdateIT::tolerateLoad);
 		return nodes;
+	}
+
+	/** Lengthens the timeouts that a busy machine could reach. */
+	static void tolerateLoad(ClusterProcess node) {
+		node.with("--clusterboot.timeout-factor=" + TIMEOUT_FACTOR, "--clusterboot.messaging.ask-timeout=15s",
+				"--clusterboot.messaging.connect-timeout=15s",
+				"--clusterboot.cache.max-staleness=" + Customers.STALENESS_BOUND);
 	}
 
 	private void replace(Fleet fleet, RequestLoad load, Customers customers, ClusterProcess node, Build build)

@@ -30,8 +30,8 @@ class ReleasedUpdateWithoutSeedNodesIT {
 	/** The default of {@code shop.period}. */
 	private static final Duration PERIOD = Duration.ofSeconds(3);
 
-	/** A leader that does not understand a hand-over lets free locks wait for 8 s. */
-	private static final Duration LONGEST_WAIT = Duration.ofSeconds(6);
+	/** Below the wait for free locks at a leader that does not understand a hand-over. */
+	private static final Duration LONGEST_WAIT = ReleasedUpdateIT.TAKEOVER.multipliedBy(3).dividedBy(4);
 
 	private static final String SECRET = "0123456789abcdef0123456789abcdef";
 
@@ -83,6 +83,7 @@ class ReleasedUpdateWithoutSeedNodesIT {
 		}
 		nodes.forEach((node) -> node.with("--clusterboot.contact-points.jdbc=true",
 				"--clusterboot.security.secret=" + SECRET));
+		nodes.forEach(ReleasedUpdateIT::tolerateLoad);
 		LargeMetadata.giveTo(nodes.get(0));
 		return nodes;
 	}

@@ -61,7 +61,7 @@ class NamedJobs {
 	@OnOneMember("zoned")
 	record Zoned(Work work) {
 
-		@Scheduled(cron = "1/${shop.period} * * * * *", zone = "Asia/Tokyo")
+		@Scheduled(cron = "2/${shop.period} * * * * *", zone = "Asia/Tokyo")
 		void run() throws IOException {
 			this.work.ran("ZONED");
 		}
@@ -71,12 +71,12 @@ class NamedJobs {
 	@OnOneMember("accounts")
 	record Pair(Work work) {
 
-		@Scheduled(cron = "2/${shop.period} * * * * *")
+		@Scheduled(cron = "4/${shop.period} * * * * *")
 		void first() throws IOException {
 			this.work.ran("FIRST_OF_PAIR");
 		}
 
-		@Scheduled(cron = "3/${shop.period} * * * * *")
+		@Scheduled(cron = "6/${shop.period} * * * * *")
 		void second() throws IOException {
 			this.work.ran("SECOND_OF_PAIR");
 		}
@@ -85,7 +85,7 @@ class NamedJobs {
 
 	record Tenant(Work work, String kind) {
 
-		@Scheduled(cron = "4/${shop.period} * * * * *")
+		@Scheduled(cron = "8/${shop.period} * * * * *")
 		@OnOneMember("tenants")
 		void run() throws IOException {
 			this.work.ran(this.kind);
