@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import io.clusterboot.internal.stores.jdbc.PostgresServer;
 import io.clusterboot.system.Shop.Kind;
 import io.clusterboot.system.Shop.Work;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -31,8 +32,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  * of them are seed nodes, so the leader needs the witness while either one restarts.
  * {@link Customers} use their entities, cache and events, and an operator their jobs.
  * {@link MixedCluster} checks the membership and further features after each step. One
- * member has all the {@link LargeMetadata metadata} that an application may have.
+ * member has all the {@link LargeMetadata metadata} that an application may have. The
+ * nodes have hosts of their own, because seed nodes on loopback have no vote next to a
+ * witness.
  */
+@Tag("network")
 class ReleasedUpdateIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -88,13 +92,15 @@ class ReleasedUpdateIT {
 		this.shop = new Shop(directory);
 		Instant begun;
 		Instant ended;
-		try (PostgresServer server = PostgresServer.start().orElseThrow();
-				Fleet fleet = new Fleet(nodes(server.url()));
+		try (Network network = Network.create(3);
+				PostgresServer server = PostgresServer.start(network.machine().address()).orElseThrow();
+				Fleet fleet = new Fleet(nodes(network, server.url()));
 				RequestLoad load = new RequestLoad(REQUESTS_PER_SECOND);
 				Customers customers = new Customers(this.shop);
 				Alarms ignored = new Alarms(fleet.nodes())) {
 			this.database = new Database(server.url());
 			fleet.startAndAgree();
+			fleet.await(fleet.nodes(), TIMEOUT, "two voters", (report) -> report.json().path("voters").size() == 2);
 			fleet.nodes().forEach(customers::add);
 			fleet.nodes().forEach(load::add);
 			load.start();
@@ -146,10 +152,10 @@ class ReleasedUpdateIT {
 			.containsExactly(Build.PRESENT);
 	}
 
-	private List<ClusterProcess> nodes(String databaseUrl) throws IOException {
+	private List<ClusterProcess> nodes(Network network, String databaseUrl) throws IOException {
 		List<ClusterProcess> nodes = new ArrayList<>();
-		for (int i = 0; i < 3; i++) {
-			nodes.add(this.shop.node("update-" + i, Build.RELEASED, databaseUrl));
+		for (int i = 0; i < network.size(); i++) {
+			nodes.add(this.shop.node("update-" + i, Build.RELEASED, databaseUrl).on(network.host(i)));
 		}
 		MixedCluster.assignRoles(nodes);
 		LargeMetadata.giveTo(nodes.get(0));

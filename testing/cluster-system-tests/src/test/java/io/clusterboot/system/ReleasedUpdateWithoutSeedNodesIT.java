@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * leader if it has the other build, so that each build succeeds the other one.
  */
 @Tag("long")
+@Tag("network")
 class ReleasedUpdateWithoutSeedNodesIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);
