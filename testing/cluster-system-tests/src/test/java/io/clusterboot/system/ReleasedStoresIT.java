@@ -1,5 +1,6 @@
 package io.clusterboot.system;
 
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -8,12 +9,21 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
+
+import javax.sql.DataSource;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.feature.Suspension;
+import io.clusterboot.internal.splits.VoteWithheldException;
 import io.clusterboot.internal.stores.jdbc.Connections;
 import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
+import io.clusterboot.internal.stores.jdbc.LeaseTable;
 import io.clusterboot.internal.stores.jdbc.PostgresServer;
+import io.clusterboot.internal.stores.jdbc.SuspensionTable;
 import io.clusterboot.internal.stores.kubernetes.FakeApiServer;
+import io.clusterboot.internal.stores.kubernetes.KubernetesLeaseStore;
+import io.clusterboot.internal.stores.kubernetes.SuspensionAnnotation;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,6 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Checks format version 1 of the tables and the Kubernetes Lease: both builds store the
@@ -34,7 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ReleasedStoresIT {
 
-	private static final Duration TIMEOUT = Duration.ofMinutes(1);
+	private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
 	private static final int LONG_SECONDS = 600;
 
@@ -61,6 +72,12 @@ class ReleasedStoresIT {
 			SELECT concat_ws(' ', cluster_name, regexp_replace(node_id, '[0-9a-f]', '0', 'g'), format_version,
 				node_address, valid_until_micros / 1000000 - EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) BETWEEN 0 AND 31)
 			FROM clusterboot_node""";
+
+	/** The time at which the recorded suspensions were written, in ms since 1970. */
+	private static final long SUSPENDED_AT = 1799578910000L;
+
+	/** The system identifier of the PostgreSQL that has the recorded rows of servers. */
+	private static final String RECORDED_DATABASE = "7729132567816299944";
 
 	@TempDir
 	private static Path directory;
@@ -102,7 +119,7 @@ class ReleasedStoresIT {
 		}
 		fleet = new Fleet(tables.values().stream().map(Store::node).toList());
 		fleet.nodes().forEach((node) -> node.withSeeds(List.of(node)).start());
-		fleet.nodes().forEach((node) -> fleet.awaitCluster(List.of(node), TIMEOUT.multipliedBy(5)));
+		fleet.nodes().forEach((node) -> fleet.awaitCluster(List.of(node), TIMEOUT.multipliedBy(2)));
 	}
 
 	private static Database schemaOf(Build build) {
@@ -219,12 +236,119 @@ class ReleasedStoresIT {
 		assertThat(definition(schemaOf(Build.PRESENT), "clusterboot_node")).as("the table")
 			.isEqualTo(definition(database, "clusterboot_node"));
 		NodeAddress self = new NodeAddress("second", 7946);
-		try (Connections connections = new Connections(new DriverManagerDataSource(server.url(), "postgres", ""),
-				false)) {
+		try (Connections connections = new Connections(dataSource(), false)) {
 			JdbcContactPoints contactPoints = new JdbcContactPoints(connections);
 			contactPoints.register("shop", self);
 			assertThat(contactPoints.findContactPoints()).containsExactly(self, new NodeAddress("first", 7946));
 		}
+	}
+
+	/** The suspensions are a pause, a lifted pause and a {@code lockAtLeastFor}. */
+	@Test
+	void opensTheRecordedRowsOfSuspensions() {
+		dropTables();
+		database.execute(fixture("b6dfe1ab/suspensions.sql"));
+		try (LeaseTable table = new LeaseTable(dataSource(), false)) {
+			assertThat(new SuspensionTable(table, "processes").read(SUSPENDED_AT)).containsExactlyInAnyOrder(
+					new Suspension("XAvp6RVaaeqiIQUz.", 1799578873344L, 7258118400000L, 7258118400000L),
+					new Suspension("vvMHc0yCLKTLKYyu.", 1799578873656L, 0, 1800183673656L),
+					new Suspension("yTsvoT_9mi3dWOgl", 1799578873738L, 4391578873736L, 4391578873736L));
+		}
+	}
+
+	@Test
+	void opensTheRecordedSuspensionsOfTheLease() {
+		restoreLeases("b6dfe1ab/leases.json");
+		KubernetesLeaseStore store = new KubernetesLeaseStore(api.patientClient(true, directory), System::nanoTime);
+		assertThat(new SuspensionAnnotation(store, "processes").read(SUSPENDED_AT)).containsExactlyInAnyOrder(
+				new Suspension("XAvp6RVaaeqiIQUz.", 1799578903014L, 7258118400000L, 7258118400000L),
+				new Suspension("vvMHc0yCLKTLKYyu.", 1799578905269L, 0, 1800183705269L),
+				new Suspension("yTsvoT_9mi3dWOgl", 1799578907353L, 4391578907346L, 4391578907346L));
+	}
+
+	/** The ids are hashes, which an application must derive from the same names. */
+	@Test
+	void applicationFindsItsWorkInTheRecordedSuspensions(@TempDir Path files) throws IOException {
+		dropTables();
+		database.execute(fixture("b6dfe1ab/suspensions.sql"));
+		ClusterProcess node = new Shop(files).node("suspensions", Build.PRESENT, server.url());
+		node.withSeeds(List.of(node)).with("--clusterboot.quorum.mode=witness");
+		try (Fleet alone = new Fleet(List.of(node))) {
+			alone.startAndAgree();
+			awaitJob(node, "export", (job) -> job.has("lastRun"));
+			awaitJob(node, "report", (job) -> job.path("paused").asBoolean(false));
+			Fleet.untilAnswered(() -> MixedCluster.sendsMailing(node, "autumn"), TIMEOUT, () -> "a new mailing");
+			assertThat(MixedCluster.sendsMailing(node, "spring")).as("the recorded mailing is sent again").isFalse();
+		}
+	}
+
+	private static void awaitJob(ClusterProcess node, String name, Predicate<JsonNode> condition) {
+		String path = "/actuator/cluster/jobs/" + name;
+		Fleet.untilAnswered(() -> node.get(path).filter(condition).isPresent(), TIMEOUT,
+				() -> "the recorded state of " + name + " in " + node.get(path));
+	}
+
+	@Test
+	void opensTheRecordedRowOfAServerThatVotes() {
+		String name = restoreServers();
+		vote("asynchronous");
+		assertThat(serverRow("asynchronous")).isEqualTo("ASYNCHRONOUS " + name + " 1");
+	}
+
+	/** This server has no standby, so it has given up that of the record. */
+	@Test
+	void opensTheRecordedRowOfASynchronousServer() {
+		String name = restoreServers();
+		assertWaitsForTheFirstNode("synchronous");
+		assertThat(serverRow("synchronous")).isEqualTo("FAILED_OVER " + name + " 2");
+	}
+
+	@Test
+	void opensTheRecordedRowOfAServerThatWaits() {
+		String name = restoreServers();
+		long answeredAfter = 1799578948002362L;
+		String renewal = "UPDATE clusterboot_node SET valid_until_micros = %d WHERE node_address = 'first:7946'";
+		database.execute(renewal.formatted(answeredAfter));
+		assertWaitsForTheFirstNode("failed-over");
+		assertThat(serverRow("failed-over")).isEqualTo("FAILED_OVER " + name + " 2");
+		database.execute(renewal.formatted(answeredAfter + 1));
+		vote("failed-over");
+		assertThat(serverRow("failed-over")).isEqualTo("ASYNCHRONOUS " + name + " 3");
+	}
+
+	/** Restores the rows as if this server had written them, and returns its name. */
+	private static String restoreServers() {
+		String identifier = database.query("SELECT system_identifier FROM pg_control_system()").get(0);
+		dropTables();
+		database.execute(fixture("b6dfe1ab/servers.sql").replace(RECORDED_DATABASE, identifier)
+			.replace("/00000002/", "/00000001/"));
+		return identifier + "/00000001/";
+	}
+
+	private static void assertWaitsForTheFirstNode(String cluster) {
+		assertThatExceptionOfType(VoteWithheldException.class).isThrownBy(() -> vote(cluster))
+			.withMessageContaining("first:7946")
+			.withMessageNotContaining("second:7946");
+	}
+
+	/** Asks for the lease as a node that has just started. */
+	private static void vote(String cluster) {
+		try (LeaseTable table = new LeaseTable(dataSource(), false)) {
+			new JdbcContactPoints(table).register(cluster, new NodeAddress("third", 7946));
+			table.read(cluster);
+		}
+	}
+
+	/** Returns the state, the server and the generation. */
+	private static String serverRow(String cluster) {
+		return database
+			.query("SELECT lease_owner || ' ' || lease_token FROM clusterboot_lease WHERE lease_name = '#server:%s'"
+				.formatted(cluster))
+			.get(0);
+	}
+
+	private static DataSource dataSource() {
+		return new DriverManagerDataSource(server.url(), "postgres", "");
 	}
 
 	/** Restores all three tables, as if their rows had just been written. */

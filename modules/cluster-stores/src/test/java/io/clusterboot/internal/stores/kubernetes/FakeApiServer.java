@@ -52,7 +52,7 @@ public final class FakeApiServer implements AutoCloseable {
 	}
 
 	/** Returns a client whose timeout suffices on a busy machine. */
-	KubernetesApi patientClient(boolean inCluster, Path account) {
+	public KubernetesApi patientClient(boolean inCluster, Path account) {
 		return new KubernetesApi(url(), inCluster, null, account.toString(), Patience.LIMIT);
 	}
 
