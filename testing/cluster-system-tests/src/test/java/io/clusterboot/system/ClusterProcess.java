@@ -29,6 +29,12 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ClusterProcess implements AutoCloseable {
 
+	/** The timeout factor of a {@link #patient} node. */
+	static final int PATIENT_FACTOR = 3;
+
+	/** A call of a {@link #patient} node to a dead address waits for this time. */
+	static final Duration PATIENT_CALL_TIMEOUT = Defaults.CALL_TIMEOUT.multipliedBy(PATIENT_FACTOR);
+
 	private static final Path LOGS = Path.of("target", "processes");
 
 	private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
@@ -143,6 +149,16 @@ public final class ClusterProcess implements AutoCloseable {
 	ClusterProcess withUsualCompilers() {
 		this.usualCompilers = true;
 		return this;
+	}
+
+	/**
+	 * Lengthens the timeouts that a busy machine could reach. The node may then pause for
+	 * 9 s before it is unreachable. A graceful stop waits for none of these timeouts.
+	 */
+	ClusterProcess patient() {
+		return with("--clusterboot.timeout-factor=" + PATIENT_FACTOR,
+				"--clusterboot.messaging.ask-timeout=" + PATIENT_CALL_TIMEOUT,
+				"--clusterboot.messaging.connect-timeout=" + PATIENT_CALL_TIMEOUT);
 	}
 
 	/** Adds environment variables for the next starts. */

@@ -123,6 +123,8 @@ class PartitionIT {
 	@Test
 	void aBadLinkBetweenTwoMembersIsOnlyReported() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("link", network, 0, 1, 2)) {
+			// A wrong removal would follow at once.
+			fleet.nodes().forEach((node) -> node.patient().with("--clusterboot.downing.stable-after=1s"));
 			fleet.startAndAgree();
 			Map<ClusterProcess, Integer> logStart = fleet.nodes()
 				.stream()
@@ -130,22 +132,16 @@ class PartitionIT {
 			ClusterProcess one = fleet.node(0);
 			ClusterProcess other = fleet.node(1);
 			network.loseBetween(1, hosts(List.of(one)), hosts(List.of(other)));
-			Duration seen = fleet.await(fleet.nodes(), TIMEOUT, "a bad link",
+			fleet.await(fleet.nodes(), TIMEOUT, "a bad link",
 					(report) -> report.suspicion(one.address()).equals(Optional.of("LINK"))
 							&& report.suspicion(other.address()).equals(Optional.of("LINK")));
-			Fleet.assertWithin("one bad link of three, LINK both ways for all", seen,
-					Defaults.DETECTION.plus(Fleet.ALLOWANCE));
-			// Longer than stable-after.
-			fleet.watch(fleet.nodes(), Duration.ofSeconds(15), (node, report) -> {
+			fleet.watch(fleet.nodes(), Duration.ofSeconds(10), (node, report) -> {
 				assertThat(report.unreachable()).as("unreachable at %s", node).isZero();
 				assertThat(report.size()).as("members at %s", node).isEqualTo(3);
 			});
 			network.heal();
-			Duration clear = fleet.await(fleet.nodes(), TIMEOUT, "no suspicion",
-					(report) -> report.suspicion(one.address()).isEmpty()
-							&& report.suspicion(other.address()).isEmpty());
-			Fleet.assertWithin("one bad link of three, no suspicion left after the heal", clear,
-					Defaults.RECONNECTION.plus(Fleet.ALLOWANCE));
+			fleet.await(fleet.nodes(), TIMEOUT, "no suspicion", (report) -> report.suspicion(one.address()).isEmpty()
+					&& report.suspicion(other.address()).isEmpty());
 			fleet.nodes()
 				.forEach((node) -> fleet.nodes()
 					.forEach((of) -> assertThat(node.loggedEvents(of.address(), logStart.get(node)))

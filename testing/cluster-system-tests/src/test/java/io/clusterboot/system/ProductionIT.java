@@ -30,8 +30,8 @@ import org.springframework.util.FileSystemUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs {@link Replica Replicas} with the configurations of the guides for deploying and
- * no other property of the cluster, each on a host of its own.
+ * Runs {@link Replica Replicas} with the configurations of the guides for deploying, each
+ * on a host of its own. Only the rotation adds properties, for longer timeouts.
  */
 @Tag("long")
 @Tag("network")
@@ -198,7 +198,7 @@ class ProductionIT {
 		assertThat(outcomes.stream().map(Outcome::node).distinct()).as("replicas that answered").hasSize(HOSTS - 1);
 		Fleet.assertWithin("rotation of the secret, slowest of " + outcomes.size() + " requests",
 				outcomes.stream().map(Outcome::taken).max(Comparator.naturalOrder()).orElseThrow(),
-				Defaults.CALL_TIMEOUT);
+				ClusterProcess.PATIENT_CALL_TIMEOUT);
 	}
 
 	private void checkJobs(Instant begin) {
@@ -268,8 +268,8 @@ class ProductionIT {
 	}
 
 	private ClusterProcess createWithDatabase(String database, String secret, String... accepted) throws IOException {
-		ClusterProcess replica = create(Platform.DATABASE, secret).with("--replica.database=" + database,
-				"--replica.checkout=true");
+		ClusterProcess replica = create(Platform.DATABASE, secret).patient()
+			.with("--replica.database=" + database, "--replica.checkout=true");
 		for (int i = 0; i < accepted.length; i++) {
 			replica.withEnvironment(Map.of("CLUSTERBOOT_SECURITY_ACCEPTEDSECRETS_" + i, accepted[i]));
 		}

@@ -17,7 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Sends requests at a constant rate, as a load balancer does: to each node in turn, and
- * to the next one if a connection is refused.
+ * to the next one if a connection is refused. While the requests of a whole second are
+ * open, it sends no further one, so that no queue grows on a busy machine.
  */
 final class RequestLoad implements AutoCloseable {
 
@@ -57,8 +58,13 @@ final class RequestLoad implements AutoCloseable {
 	}
 
 	void start() {
-		this.clock.scheduleAtFixedRate(() -> send(this.sent.getAndIncrement(), System.nanoTime(), 0), 0,
-				1_000_000 / this.perSecond, TimeUnit.MICROSECONDS);
+		this.clock.scheduleAtFixedRate(this::sendNext, 0, 1_000_000 / this.perSecond, TimeUnit.MICROSECONDS);
+	}
+
+	private void sendNext() {
+		if (this.sent.get() - this.outcomes.size() < this.perSecond) {
+			send(this.sent.getAndIncrement(), System.nanoTime(), 0);
+		}
 	}
 
 	private void send(int number, long begin, int attempt) {

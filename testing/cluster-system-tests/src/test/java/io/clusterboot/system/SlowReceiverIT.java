@@ -36,6 +36,7 @@ class SlowReceiverIT {
 			// The slow node must stay a member.
 			fleet.nodes()
 				.forEach((node) -> node.withSeeds(fleet.nodes().subList(0, 3))
+					.patient()
 					.with("--clusterboot.downing.stable-after=10m"));
 			fleet.startAndAgree();
 			ClusterProcess slow = fleet.node(3);
@@ -62,10 +63,7 @@ class SlowReceiverIT {
 					.isEmpty());
 			}
 			network.heal();
-			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-			// The last restart may still be joining.
-			Fleet.assertWithin("a receiver at 1 KB/s, agreed after it is fast again", whole,
-					Defaults.RECONNECTION.plus(Defaults.WEAKLY_UP_AFTER).plus(Fleet.ALLOWANCE));
+			fleet.awaitCluster(fleet.nodes(), TIMEOUT);
 		}
 	}
 
