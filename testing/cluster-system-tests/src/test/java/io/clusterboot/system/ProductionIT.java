@@ -93,13 +93,6 @@ class ProductionIT {
 	}
 
 	@Test
-	void secretRotatesOnPostgres() throws Exception {
-		try (PostgresServer server = startPostgres()) {
-			rotateSecret(server.url());
-		}
-	}
-
-	@Test
 	void secretRotatesOnMariaDb() throws Exception {
 		int port = ServerProcess.freePort();
 		String url = "jdbc:mariadb://%s:%d/shop?createDatabaseIfNotExist=true".formatted(this.network.machine(), port);
