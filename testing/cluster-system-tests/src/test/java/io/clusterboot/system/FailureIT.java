@@ -3,7 +3,6 @@ package io.clusterboot.system;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.AfterAll;
@@ -17,15 +16,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests what the other members notice when a node is killed, frozen or terminated. Every
- * test starts with five members that agree.
+ * test starts with four members that agree. The simulator checks how long each step
+ * takes. Here, each timeout that could replace a quick path is longer than a test waits.
  */
 @Tag("slow")
 class FailureIT {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-	/** A leave waits for no timeout. The shortest one that could end it is 5 s. */
-	private static final Duration LEAVE = Duration.ofSeconds(2);
+	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	private static Fleet fleet;
 
@@ -33,12 +30,13 @@ class FailureIT {
 
 	@BeforeAll
 	static void create() {
-		fleet = new Fleet(ClusterProcess.samples("failure", 5));
-		// A frozen node must stay a member, even on a slow machine. Nodes stop without a
-		// delay, because they receive no requests.
+		fleet = new Fleet(ClusterProcess.samples("failure", 4));
+		// Nodes stop without a delay, because they receive no requests.
 		fleet.nodes()
 			.forEach((node) -> node.withSeeds(fleet.nodes().subList(0, 3))
-				.with("--clusterboot.downing.stable-after=60s", "--clusterboot.shutdown-delay=0s"));
+				.patient()
+				.with("--clusterboot.downing.stable-after=10m", "--clusterboot.leave-timeout=10m",
+						"--clusterboot.shutdown-delay=0s"));
 	}
 
 	@AfterAll
@@ -55,7 +53,7 @@ class FailureIT {
 	}
 
 	@BeforeEach
-	void startFiveMembers() {
+	void startFourMembers() {
 		fleet.startAndAgree();
 		this.logStart = fleet.nodes().stream().collect(Collectors.toMap((node) -> node, fleet::awaitLoggedUp));
 	}
@@ -65,68 +63,56 @@ class FailureIT {
 		ClusterProcess killed = fleet.node(2);
 		List<ClusterProcess> others = fleet.without(killed);
 		killed.signal("KILL");
-		Duration seen = fleet.await(others, TIMEOUT, killed + " is unreachable, CRASHED",
-				(report) -> report.evidence(killed.address()).equals(Optional.of("CRASHED")));
-		// A refused connection is evidence, so no member waits for silence.
-		Fleet.assertWithin("killed, CRASHED for all others", seen, Defaults.ACCEPTABLE_PAUSE);
-		Duration removed = fleet.awaitCluster(others, TIMEOUT).plus(seen);
-		// After a crash, the leader waits for only 2 s.
-		Fleet.assertWithin("killed, removed by all others", removed, Defaults.STABLE_AFTER);
+		fleet.awaitCluster(others, TIMEOUT);
 		assertLoggedEvents(others, killed, List.of("unreachable, CRASHED", "DOWN", "REMOVED"));
 		assertNoOtherMemberWasReported(others, killed);
 	}
 
 	@Test
-	void aFrozenNodeIsUnreachableUntilItContinues() {
-		ClusterProcess frozen = fleet.node(3);
-		List<ClusterProcess> others = fleet.without(frozen);
-		frozen.signal("STOP");
-		Duration seen = fleet.await(others, TIMEOUT, frozen + " is unreachable",
-				(report) -> report.evidence(frozen.address()).isPresent());
-		Fleet.assertWithin("frozen, unreachable for all others", seen, Defaults.DETECTION.plus(Fleet.ALLOWANCE));
-		frozen.signal("CONT");
-		Duration back = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-		Fleet.assertWithin("continued, reachable for all and agreed", back,
-				Defaults.RECONNECTION.plus(Fleet.ALLOWANCE));
-		assertLoggedEvents(others, frozen, List.of("unreachable, UNREACHABLE", "reachable again"));
-		assertNoOtherMemberWasReported(fleet.nodes(), frozen);
-	}
-
-	@Test
-	void aTerminatedNodeLeavesTheCluster() {
-		ClusterProcess leaving = fleet.node(0);
-		List<ClusterProcess> others = fleet.without(leaving);
-		leaving.signal("TERM");
-		Duration removed = fleet.await(others, TIMEOUT, leaving + " is removed",
-				(report) -> report.member(leaving.address()).isEmpty());
-		assertExits(leaving);
-		Fleet.assertWithin("terminated, removed by all others", removed, LEAVE.plus(Fleet.ALLOWANCE));
-		fleet.awaitCluster(others, TIMEOUT);
-		assertLoggedEvents(others, leaving, List.of("LEAVING", "EXITING", "REMOVED"));
-		assertNoOtherMemberWasReported(others, leaving);
-	}
-
-	@Test
-	void aNodeLeavesWhileAnotherOneIsFrozen() {
+	void aFrozenNodeIsUnreachableUntilItContinuesAndAnotherOneLeavesMeanwhile() {
 		ClusterProcess frozen = fleet.node(1);
-		ClusterProcess leaving = fleet.node(4);
+		ClusterProcess leaving = fleet.node(3);
 		List<ClusterProcess> others = fleet.without(frozen, leaving);
-		frozen.signal("STOP");
-		fleet.await(fleet.without(frozen), TIMEOUT, frozen + " is unreachable",
-				(report) -> report.evidence(frozen.address()).isPresent());
+		String incarnation = incarnation(frozen);
+		freeze(frozen);
 		leaving.signal("TERM");
-		Duration removed = fleet.await(others, TIMEOUT, leaving + " is removed",
-				(report) -> report.member(leaving.address()).isEmpty());
-		assertExits(leaving);
-		Fleet.assertWithin("terminated while another one is frozen, removed by the three others", removed,
-				LEAVE.plus(Fleet.ALLOWANCE));
+		assertThat(leaving.awaitExit(TIMEOUT)).as("exit code").get().isIn(0, 143);
 		assertLoggedEvents(others, leaving, List.of("LEAVING", "EXITING", "REMOVED"));
 		frozen.signal("CONT");
 		fleet.awaitCluster(fleet.without(leaving), TIMEOUT);
+		assertThat(incarnation(frozen)).isEqualTo(incarnation);
+		assertLoggedEvents(others, frozen, List.of("unreachable, UNREACHABLE", "reachable again"));
+		others.forEach((other) -> assertLoggedEvents(fleet.without(leaving), other, List.of()));
 	}
 
-	private static void assertExits(ClusterProcess node) {
-		assertThat(node.awaitExit(Duration.ofSeconds(5))).as("exit code").isPresent().get().isIn(0, 143);
+	@Test
+	void aNodeThatWasRemovedWhileItWasFrozenRejoins() {
+		ClusterProcess frozen = fleet.node(3);
+		List<ClusterProcess> others = fleet.without(frozen);
+		String incarnation = incarnation(frozen);
+		freeze(frozen);
+		fleet.node(0).down(frozen);
+		fleet.awaitCluster(others, TIMEOUT);
+		frozen.signal("CONT");
+		fleet.awaitCluster(fleet.nodes(), TIMEOUT);
+		assertThat(incarnation(frozen)).isNotEqualTo(incarnation);
+		assertThat(frozen.hasLogged("Removed from the cluster: ")).isTrue();
+		for (ClusterProcess other : others) {
+			assertThat(frozen.loggedEvents(other.address(), this.logStart.get(frozen)))
+				.as("events of %2$s at %1$s", frozen, other)
+				.noneMatch((event) -> event.startsWith("unreachable"));
+		}
+		assertNoOtherMemberWasReported(others, frozen);
+	}
+
+	private static void freeze(ClusterProcess node) {
+		node.signal("STOP");
+		fleet.await(fleet.without(node), TIMEOUT, node + " is unreachable",
+				(report) -> report.evidence(node.address()).isPresent());
+	}
+
+	private static String incarnation(ClusterProcess node) {
+		return fleet.node(0).report().orElseThrow().incarnation(node.address());
 	}
 
 	private void assertLoggedEvents(List<ClusterProcess> observers, ClusterProcess node, List<String> expected) {
