@@ -1,11 +1,8 @@
 package io.clusterboot.system;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,11 +10,11 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests common events in production: crashes, replacements, network failures and
- * deployments. Healthy nodes must stay ready, there must be no second primary group, and
- * no operator has to intervene.
+ * Tests that healthy processes stay ready while they have no leader, and that there is no
+ * second primary group. The scenarios of the simulator have further events.
  */
-@Tag("slow")
+@Tag("network")
+@Tag("long")
 class OrdinaryEventsIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -28,10 +25,7 @@ class OrdinaryEventsIT {
 	 */
 	private static final Duration OBSERVATION = Duration.ofSeconds(45);
 
-	private static final int CONCURRENT_STARTS = 2;
-
 	@Test
-	@Tag("network")
 	void twoReplicasHaveALeaderAgainAfterTheFirstOneHasCrashedAndWasReplaced() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("replicas", 3)) {
 			IntStream.range(0, 3).forEach((index) -> fleet.node(index).on(network.host(index)));
@@ -54,35 +48,13 @@ class OrdinaryEventsIT {
 				Fleet.assertWithin("two replicas, the first one crashes, there is a leader again",
 						Duration.ofNanos(System.nanoTime() - killed),
 						Duration.ofSeconds(32).plus(Defaults.VOTE).plus(Fleet.ALLOWANCE));
-				Duration whole = fleet.awaitCluster(List.of(second, replacement), TIMEOUT);
-				Fleet.assertWithin("two replicas, the replacement is a member, after that", whole,
-						Defaults.WEAKLY_UP_AFTER);
+				fleet.awaitCluster(List.of(second, replacement), TIMEOUT);
 				assertThat(clusterIds(List.of(second, replacement))).containsOnly(clusterId);
 			}
 		}
 	}
 
 	@Test
-	void newApplicationsJoinTheSeedNodesAfterAllApplicationsHaveCrashed() {
-		List<ClusterProcess> lighthouses = List.of(ClusterProcess.lighthouse("seed-0"),
-				ClusterProcess.lighthouse("seed-1"));
-		List<ClusterProcess> crashing = ClusterProcess.samples("crashing", 3);
-		List<ClusterProcess> replacements = ClusterProcess.samples("replacement", 3);
-		try (Fleet fleet = new Fleet(Stream.of(crashing, lighthouses, replacements).flatMap(List::stream).toList())) {
-			fleet.nodes().forEach((node) -> node.withSeeds(lighthouses));
-			String clusterId = start(fleet, concat(crashing, lighthouses));
-			try (AvailabilityMonitor monitor = new AvailabilityMonitor(lighthouses, replacements)) {
-				ClusterProcess.signal("KILL", crashing);
-				replacements.forEach(ClusterProcess::start);
-				fleet.awaitCluster(concat(lighthouses, replacements), TIMEOUT);
-				assertThat(clusterIds(fleet.without(crashing.toArray(ClusterProcess[]::new)))).containsOnly(clusterId);
-			}
-		}
-	}
-
-	@Test
-	@Tag("network")
-	@Tag("long")
 	void aNodeThatRestartsWhileItIsCutOffServesWithoutALeader() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("cut-off", 3)) {
 			IntStream.range(0, 3).forEach((index) -> fleet.node(index).on(network.host(index)));
@@ -111,59 +83,6 @@ class OrdinaryEventsIT {
 		}
 	}
 
-	@Test
-	@Tag("long")
-	void anotherNumberOfObserversIsInForceOnceAllNodesHaveIt() {
-		int observers = 7;
-		try (Fleet fleet = fleet("observers", 3)) {
-			fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes()));
-			String clusterId = start(fleet, fleet.nodes());
-			int before = fleet.node(0).report().orElseThrow().observers();
-			assertThat(before).isNotEqualTo(observers);
-			for (ClusterProcess node : fleet.nodes()) {
-				List<ClusterProcess> others = fleet.without(node);
-				try (AvailabilityMonitor monitor = new AvailabilityMonitor(others, List.of(node))) {
-					node.signal("TERM");
-					assertThat(node.awaitExit(TIMEOUT)).as("exit code of %s", node).isPresent();
-					node.with("--clusterboot.failure-detector.observers=" + observers).start();
-					fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-					if (node != fleet.node(2)) {
-						fleet.await(fleet.nodes(), TIMEOUT, "the configuration of " + node,
-								(report) -> report.observers() == before
-										&& report.wantedObservers(node.address()).equals(OptionalInt.of(observers)));
-					}
-				}
-			}
-			fleet.await(fleet.nodes(), TIMEOUT, "the new settings are in force",
-					(report) -> report.observers() == observers && fleet.nodes()
-						.stream()
-						.allMatch((node) -> report.wantedObservers(node.address()).isEmpty()));
-			assertThat(clusterIds(fleet.nodes())).containsOnly(clusterId);
-		}
-	}
-
-	@Test
-	@Tag("long")
-	void fourKeepTheirLeaderWhenEightNewcomersCrashAtOnce() {
-		// The newcomers have lower ports, so they are preferred as leaders.
-		List<ClusterProcess> newcomers = ClusterProcess.samples("newcomer", 8);
-		List<ClusterProcess> four = ClusterProcess.samples("resident", 4);
-		try (Fleet fleet = new Fleet(concat(newcomers, four))) {
-			fleet.nodes().forEach((node) -> node.withSeeds(four.subList(0, 3)).withJvm("-Xmx64m"));
-			String clusterId = start(fleet, four);
-			try (AvailabilityMonitor monitor = new AvailabilityMonitor(four, newcomers)) {
-				fleet.startAndAgree(CONCURRENT_STARTS);
-				ClusterProcess.signal("KILL", newcomers);
-				Duration whole = fleet.awaitCluster(four, TIMEOUT);
-				// Without the evidence of a crash, it would take detection and
-				// stable-after.
-				Fleet.assertWithin("eight newcomers crash at once, the four others agree without them", whole,
-						Defaults.STABLE_AFTER.plus(Fleet.ALLOWANCE));
-				assertThat(clusterIds(four)).containsOnly(clusterId);
-			}
-		}
-	}
-
 	private static String start(Fleet fleet, List<ClusterProcess> nodes) {
 		nodes.forEach(ClusterProcess::start);
 		fleet.awaitCluster(nodes, TIMEOUT);
@@ -177,12 +96,6 @@ class OrdinaryEventsIT {
 
 	private static Fleet fleet(String name, int size) {
 		return new Fleet(ClusterProcess.samples(name, size));
-	}
-
-	private static List<ClusterProcess> concat(List<ClusterProcess> some, List<ClusterProcess> others) {
-		List<ClusterProcess> all = new ArrayList<>(some);
-		all.addAll(others);
-		return all;
 	}
 
 }

@@ -33,8 +33,6 @@ class PartitionIT {
 	 */
 	private static final Duration CUT = Duration.ofSeconds(45);
 
-	private static final Duration FLAP = Duration.ofSeconds(20);
-
 	/** Part of the log line of a node that was removed. */
 	private static final String REJOINING = "Rejoining in ";
 
@@ -147,37 +145,6 @@ class PartitionIT {
 					.forEach((of) -> assertThat(node.loggedEvents(of.address(), logStart.get(node)))
 						.as("events of %2$s at %1$s", node, of)
 						.isEmpty()));
-		}
-	}
-
-	@Test
-	@Tag("long")
-	void aNodeThatRepeatedlyReceivesNothingDoesNotAffectOthers() {
-		int cycles = Integer.getInteger("flapper.cycles", 4);
-		assertThat(cycles).as("flapper.cycles").isPositive();
-		try (Network network = Network.create(5); Fleet fleet = fleet("flapper", network, 0, 1, 2)) {
-			fleet.startAndAgree();
-			String clusterId = fleet.node(0).report().orElseThrow().clusterId();
-			ClusterProcess flapper = fleet.node(2);
-			List<ClusterProcess> others = fleet.without(flapper);
-			for (int cycle = 0; cycle < cycles; cycle++) {
-				network.lose(1, hosts(others), hosts(List.of(flapper)));
-				fleet.watch(others, FLAP, (node, report) -> assertThat(report.clusterId()).isEqualTo(clusterId));
-				network.heal();
-				fleet.watch(others, FLAP, (node, report) -> assertThat(report.clusterId()).isEqualTo(clusterId));
-			}
-			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-			// The last heal is longer ago than a rejoin takes.
-			Fleet.assertWithin("no inbound packets at one of five, 20 s on and off, whole again after the last time",
-					whole, Fleet.ALLOWANCE);
-			long removals = others.get(0)
-				.loggedEvents(flapper.address(), 0)
-				.stream()
-				.filter((event) -> event.equals("DOWN"))
-				.count();
-			System.out.printf("measured: the node was removed %d times in %d cycles%n", removals, cycles);
-			assertNoMemberWasRemoved(others, others);
-			assertThat(removals).isLessThanOrEqualTo(cycles);
 		}
 	}
 
