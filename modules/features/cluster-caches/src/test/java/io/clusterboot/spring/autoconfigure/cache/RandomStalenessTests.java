@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * choices, but not the timing. {@code -Dcache.seconds} is the time after which no further
  * round begins.
  */
+@Tag("long")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class RandomStalenessTests {
 
@@ -38,18 +39,8 @@ class RandomStalenessTests {
 	private Path directory;
 
 	@Test
-	@Tag("slow")
 	void noReadIsStalerThanTheBound() throws Exception {
-		run(Duration.ofSeconds(Long.getLong("cache.seconds", 0)));
-	}
-
-	@Test
-	@Tag("long")
-	void noReadIsStalerThanTheBoundInSeveralRounds() throws Exception {
-		run(Duration.ofSeconds(40));
-	}
-
-	private void run(Duration duration) throws Exception {
+		Duration duration = Duration.ofSeconds(Long.getLong("cache.seconds", 40));
 		System.out.println("RandomStalenessTests: -Dcache.seed=" + this.seed);
 		SplittableRandom random = new SplittableRandom(this.seed);
 		SplittableRandom forMariaDb = random.split();
