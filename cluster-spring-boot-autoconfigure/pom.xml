@@ -200,11 +200,6 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>com.tngtech.archunit</groupId>
-			<artifactId>archunit</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<!-- That of the version in use is not published. -->
 			<groupId>io.grpc</groupId>
 			<artifactId>grpc-servlet-jakarta</artifactId>

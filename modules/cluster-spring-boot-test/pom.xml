@@ -66,11 +66,6 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>com.tngtech.archunit</groupId>
-			<artifactId>archunit</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-core</artifactId>
 			<type>test-jar</type>

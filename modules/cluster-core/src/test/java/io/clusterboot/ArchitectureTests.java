@@ -31,7 +31,6 @@ import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import io.clusterboot.internal.time.Lateness;
 import io.clusterboot.internal.time.Timing;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
@@ -50,7 +49,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the package dependencies of the engine, and that the protocol is a pure function
  * of its inputs, so that a simulation can replay it from a seed.
  */
-@Tag("slow")
 class ArchitectureTests {
 
 	/** The public types. */

@@ -16,11 +16,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.clusterboot.ClusterException;
 import org.junit.jupiter.api.Test;
+
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.ThrowingFunction;
+import org.springframework.util.function.ThrowingSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,13 +44,19 @@ public abstract class AbstractPublicApiTests {
 
 	/** Tests the classes of the module in which the test runs. */
 	protected AbstractPublicApiTests() {
-		this(new ClassFileImporter().importPath("target/classes"));
+		this("file:target/classes/");
 	}
 
-	protected AbstractPublicApiTests(JavaClasses classes) {
-		this.types = classes.stream()
-			.filter((type) -> !type.getPackageName().startsWith("io.clusterboot.internal"))
-			.<Class<?>>map(JavaClass::reflect)
+	/** Tests the classes at a location, without those of tests. */
+	protected AbstractPublicApiTests(String location) {
+		Resource[] files = ThrowingSupplier
+			.of(() -> new PathMatchingResourcePatternResolver().getResources(location + "io/clusterboot/**/*.class"))
+			.get();
+		this.types = Arrays.stream(files)
+			.map(ThrowingFunction.of((file) -> file.getURL().getPath()))
+			.filter((path) -> !path.matches(".*(/test-classes/|-tests\\.jar!|/io/clusterboot/internal/).*"))
+			.map((path) -> path.substring(path.lastIndexOf("io/clusterboot/"), path.lastIndexOf('.')))
+			.<Class<?>>map((path) -> ClassUtils.resolveClassName(path.replace('/', '.'), null))
 			.filter(AbstractPublicApiTests::isVisible)
 			.sorted(Comparator.comparing(Class::getName))
 			.toList();
