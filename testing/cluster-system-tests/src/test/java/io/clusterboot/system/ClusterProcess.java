@@ -187,8 +187,8 @@ public final class ClusterProcess implements AutoCloseable {
 		List<String> command = new ArrayList<>(this.host.commandPrefix());
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		// Saves processor time, because ten nodes may share two cores. Classes that are
-		// not in an archive cause no full collection.
-		command.addAll(List.of("-XX:+UseSerialGC", "-XX:MetaspaceSize=256m"));
+		// not in an archive cause no full collection, and large pages fewer faults.
+		command.addAll(List.of("-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-XX:+UseTransparentHugePages"));
 		if (!this.usualCompilers) {
 			command.add("-XX:TieredStopAtLevel=1");
 		}

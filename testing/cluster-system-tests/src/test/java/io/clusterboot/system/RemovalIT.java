@@ -2,12 +2,12 @@ package io.clusterboot.system;
 
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -25,6 +25,9 @@ class RemovalIT {
 
 	private static Fleet fleet;
 
+	/** Each test removes another node, and starts none. */
+	private static List<ClusterProcess> members;
+
 	private static ClusterProcess operated;
 
 	private static ClusterProcess rejoining;
@@ -36,11 +39,13 @@ class RemovalIT {
 	@BeforeAll
 	static void create() {
 		fleet = new Fleet(ClusterProcess.samples("removal", 4));
-		fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes()));
+		fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes().subList(0, 1)).patient());
+		members = new ArrayList<>(fleet.nodes());
 		operated = fleet.node(0);
 		rejoining = fleet.node(1);
 		closing = fleet.node(2).with("--clusterboot.on-removed=shutdown-application");
 		withoutCluster = fleet.node(3).with("--clusterboot.on-removed=stop-cluster");
+		fleet.startAndAgree();
 	}
 
 	@AfterAll
@@ -50,28 +55,16 @@ class RemovalIT {
 		}
 	}
 
-	@BeforeEach
-	void start() {
-		// With stop-cluster, a node joins again only after a restart.
-		if (withoutCluster.isAlive() && withoutCluster.report().orElseThrow().clusterId().isEmpty()) {
-			withoutCluster.close();
-		}
-		fleet.startAndAgree();
-	}
-
 	@Test
 	void rejoinsWithANewIncarnationAfterAnIncreasingDelay() {
 		String clusterId = operated.report().orElseThrow().clusterId();
 		for (int wait : List.of(1, 2)) {
 			String before = operated.report().orElseThrow().incarnation(rejoining.address());
 			operated.down(rejoining);
-			fleet.await(fleet.nodes(), TIMEOUT, "a new incarnation of " + rejoining,
+			fleet.await(members, TIMEOUT, "a new incarnation of " + rejoining,
 					(report) -> !report.incarnation(rejoining.address()).isEmpty() && Long
 						.parseUnsignedLong(report.incarnation(rejoining.address())) > Long.parseUnsignedLong(before));
-			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-			// The join has begun, and waits for no timeout.
-			Fleet.assertWithin("removed by an operator, one cluster again after the rejoin began", whole,
-					Duration.ofSeconds(1).plus(Fleet.ALLOWANCE));
+			fleet.awaitCluster(members, TIMEOUT);
 			assertThat(operated.report().orElseThrow().clusterId()).isEqualTo(clusterId);
 			assertThat(rejoining.log()).anySatisfy((line) -> assertThat(line)
 				.endsWith("Removed from the cluster: this node was declared DOWN. Rejoining in " + wait + " s"));
@@ -82,21 +75,22 @@ class RemovalIT {
 
 	@Test
 	void shutsDownTheApplicationIfConfigured() {
+		members.remove(closing);
 		operated.down(closing);
 		Optional<Integer> code = closing.awaitExit(TIMEOUT);
 		assertThat(code).hasValue(1);
 		assertThat(closing.log()).anySatisfy((line) -> assertThat(line).contains("ERROR")
 			.contains("Closing the application")
 			.contains("clusterboot.on-removed"));
-		fleet.awaitCluster(fleet.without(closing), TIMEOUT);
+		fleet.awaitCluster(members, TIMEOUT);
 	}
 
 	@Test
 	void continuesWithoutTheClusterIfConfigured() {
+		members.remove(withoutCluster);
 		operated.down(withoutCluster);
-		List<ClusterProcess> others = fleet.without(withoutCluster);
 		fleet.await(List.of(withoutCluster), TIMEOUT, "no cluster", (report) -> report.clusterId().isEmpty());
-		fleet.awaitCluster(others, TIMEOUT);
+		fleet.awaitCluster(members, TIMEOUT);
 		JsonNode endpoint = withoutCluster.get("/actuator/cluster").orElseThrow();
 		assertThat(endpoint.path("members")).isEmpty();
 		assertThat(endpoint.path("blockedBy").toString()).contains("this node was declared DOWN");

@@ -60,7 +60,7 @@ import static org.mockito.BDDMockito.given;
  */
 @SpringBootTest(classes = { SampleApplication.class, ClusterPageTests.Fake.class },
 		webEnvironment = WebEnvironment.RANDOM_PORT, properties = "clusterboot.enabled=false")
-@DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
+@DirtiesContext
 @Tag("slow")
 class ClusterPageTests {
 
@@ -86,9 +86,10 @@ class ClusterPageTests {
 	private int port;
 
 	@BeforeEach
-	void setUp() {
+	void setUp(@Autowired Fake application) {
 		given(this.ownership.owners()).willReturn(CompletableFuture.completedFuture(List.of()));
-
+		application.items = List.of();
+		this.cluster.reset();
 		this.cluster.put(7001, MemberStatus.UP, "web");
 		this.cluster.put(7002, MemberStatus.UP, "web", "worker");
 		this.cluster.put(7003, MemberStatus.UP, "worker");
@@ -380,6 +381,7 @@ class ClusterPageTests {
 	}
 
 	@Test
+	@DirtiesContext
 	void showsAThousandHandlersOfFiftyMembersAsText() {
 		String markup = "<img src=x onerror=alert(1)>" + "x".repeat(150);
 		IntStream.rangeClosed(7004, 7052).forEach((member) -> this.cluster.put(member, MemberStatus.UP));

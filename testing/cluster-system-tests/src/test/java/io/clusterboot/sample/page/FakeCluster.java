@@ -31,6 +31,9 @@ import io.clusterboot.internal.health.Watchdog;
  */
 final class FakeCluster implements Cluster, NodeServices.Provider {
 
+	private static final ClusterState OUTSIDE = ClusterState.outside("shop", id(7001), 0,
+			List.of("no seed node has answered"));
+
 	private final NodeServices services = new NodeServices(new Watchdog());
 
 	private final Map<Integer, Member> members = new TreeMap<>();
@@ -41,8 +44,7 @@ final class FakeCluster implements Cluster, NodeServices.Provider {
 
 	private List<String> blockedBy = List.of();
 
-	private volatile ClusterState state = ClusterState.outside("shop", id(7001), 0,
-			List.of("no seed node has answered"));
+	private volatile ClusterState state = OUTSIDE;
 
 	static NodeId id(int port) {
 		return new NodeId(new NodeAddress("127.0.0.1", port), 1_000_000L + port);
@@ -82,8 +84,13 @@ final class FakeCluster implements Cluster, NodeServices.Provider {
 		return member;
 	}
 
-	void removeAll() {
+	/** Returns to the state before the first test. */
+	void reset() {
 		this.members.clear();
+		this.history.clear();
+		this.primary = true;
+		this.blockedBy = List.of();
+		this.state = OUTSIDE;
 	}
 
 	void notPrimary() {

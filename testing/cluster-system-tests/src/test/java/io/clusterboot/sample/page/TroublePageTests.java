@@ -78,7 +78,7 @@ class TroublePageTests {
 	@BeforeEach
 	void setUp() {
 		given(this.ownership.owners()).willReturn(CompletableFuture.completedFuture(List.of()));
-		this.cluster.removeAll();
+		this.cluster.reset();
 		IntStream.rangeClosed(7001, 7003).forEach((member) -> this.cluster.put(member, MemberStatus.UP, "web"));
 		this.cluster.publish();
 	}
