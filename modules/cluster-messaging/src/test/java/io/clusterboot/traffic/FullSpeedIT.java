@@ -58,7 +58,7 @@ class FullSpeedIT {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("long")
 	void smallMessagesAtFullSpeedMakeNoMemberUnreachable() {
 		start(100);
 		flow(8);

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that a reachable member can be called, or that the caller reports why not.
  */
-@Tag("slow")
+@Tag("long")
 @Tag("network")
 class CallableIT {
 
@@ -99,7 +99,6 @@ class CallableIT {
 	}
 
 	@Test
-	@Tag("long")
 	void aLeaderThatCannotBeDialledIsReportedButALostMachineIsNot() {
 		try (Network network = Network.create(3)) {
 			List<Host> hosts = IntStream.range(0, 3).mapToObj(network::host).toList();

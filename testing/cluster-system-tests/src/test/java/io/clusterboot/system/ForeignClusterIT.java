@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Two nodes with different seed nodes form two clusters of the same name. A third node,
  * which has both as seed nodes, joins one cluster and finds the other one.
  */
-@Tag("slow")
+@Tag("long")
 class ForeignClusterIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -9,9 +9,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,10 +29,18 @@ class MembershipGuideIT {
 
 	private static final Pattern JSON = Pattern.compile("(?s)```json\n(.*?)```");
 
-	@ParameterizedTest(name = "with the modules of features: {0}")
-	@ValueSource(booleans = { true, false })
-	void killedWorkerIsLoggedAndReplaced(boolean features, @TempDir Path directory) throws IOException {
-		Path launcher = features ? DemoLauncher.write(directory) : DemoLauncher.writeWithoutFeatures(directory);
+	@Test
+	void killedWorkerIsLoggedAndReplaced(@TempDir Path directory) throws IOException {
+		killWorker(DemoLauncher.write(directory));
+	}
+
+	@Test
+	@Tag("long")
+	void theModulesOfFeaturesAreNotNeeded(@TempDir Path directory) throws IOException {
+		killWorker(DemoLauncher.writeWithoutFeatures(directory));
+	}
+
+	private static void killWorker(Path launcher) throws IOException {
 		ClusterProcess web = member("guide-web", "web", launcher);
 		ClusterProcess one = member("guide-worker-1", "worker", launcher);
 		ClusterProcess other = member("guide-worker-2", "worker", launcher);

@@ -90,6 +90,7 @@ class OperatorQuestionsIT {
 	}
 
 	@Test
+	@Tag("long")
 	void aLaterMemberKnowsWhichNodeWasRemovedAndWhy() throws Exception {
 		Node seed = member();
 		Node crashed = member("clusterboot.leave-timeout=0");
@@ -107,6 +108,7 @@ class OperatorQuestionsIT {
 	}
 
 	@Test
+	@Tag("long")
 	void twoClustersAreReported() throws Exception {
 		String lateAddress = "127.0.0.1:" + Ports.free();
 		Node first = member("clusterboot.on-foreign-cluster=report");
@@ -133,6 +135,7 @@ class OperatorQuestionsIT {
 	}
 
 	@Test
+	@Tag("long")
 	void aDrainedNodeFinishesItsWorkBeforeItLeaves() throws Exception {
 		Node seed = member("clusterboot.security.allow-commands=true");
 		Node busy = member();
@@ -177,6 +180,7 @@ class OperatorQuestionsIT {
 	}
 
 	@Test
+	@Tag("long")
 	void aMoveSaysWhatItWaitsFor() throws Exception {
 		Node seed = member("clusterboot.security.allow-commands=true");
 		Node other = member();
@@ -234,6 +238,7 @@ class OperatorQuestionsIT {
 	}
 
 	@Test
+	@Tag("long")
 	void theClusterPortListsThousandsOfJobs() throws Exception {
 		Node node = member("spring.main.sources=" + Tenants.class.getName());
 		await().atMost(TIMEOUT)
@@ -242,6 +247,7 @@ class OperatorQuestionsIT {
 	}
 
 	@Test
+	@Tag("long")
 	void drainNamesTheJobThatItWaitsFor() throws Exception {
 		Node node = member(TroubledJobs.PROPERTY, "troubled.stuck=* * * * * *");
 		awaitEndpoint(node, "/cluster/jobs/stuck", "\"state\":\"running\"");

@@ -42,6 +42,7 @@ class PartitionIT {
 
 	@ParameterizedTest
 	@MethodSource("splits")
+	@Tag("long")
 	void ofFiveMembersOnlyThreeHaveALeaderDuringASplit(int repetition) {
 		try (Network network = Network.create(5); Fleet fleet = fleet("split-" + repetition, network, 0, 1, 3)) {
 			fleet.startAndAgree();
@@ -92,6 +93,7 @@ class PartitionIT {
 	}
 
 	@Test
+	@Tag("long")
 	void halvesThatReconnectInTimeRemoveNoMember() {
 		try (Network network = Network.create(4); Fleet fleet = fleet("halves", network, 0, 2)) {
 			// On a busy machine, the halves notice the failure at different times.

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests seed nodes that are listed by name, on hosts of their own and without
  * {@code clusterboot.host}.
  */
-@Tag("slow")
+@Tag("long")
 @Tag("network")
 class SeedNamesIT {
 

@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Tests a leader without the modules of features, whose members use them. */
-@Tag("slow")
+@Tag("long")
 class WithoutFeaturesIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);

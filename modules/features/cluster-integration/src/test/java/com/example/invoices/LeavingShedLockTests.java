@@ -52,6 +52,7 @@ class LeavingShedLockTests {
 
 	@ParameterizedTest
 	@EnumSource
+	@Tag("long")
 	void noRunHappensTwiceInTheUpdatesAndTheirRollbacks(InterceptMode mode) throws InterruptedException {
 		this.replicas.start(Release.ORIGINAL, mode);
 		for (Release release : List.of(Release.STEP_1, Release.STEP_2, Release.STEP_3, Release.STEP_2, Release.STEP_1,

@@ -52,7 +52,7 @@ class CorrectProgramTests {
 
 	static LongStream seeds() {
 		long first = Long.getLong("programs.seed", 1);
-		return LongStream.range(0, Long.getLong("programs.count", 2)).map((index) -> first + index);
+		return LongStream.range(0, Long.getLong("programs.count", 1)).map((index) -> first + index);
 	}
 
 	@AfterEach
@@ -63,7 +63,7 @@ class CorrectProgramTests {
 
 	@Tag("long")
 	@ParameterizedTest(name = "-Dprograms.seed={0}")
-	@ValueSource(longs = { 3, 4, 5, 6, 7, 8 })
+	@ValueSource(longs = { 2, 3, 4, 5, 6, 7, 8 })
 	void furtherProgramsKeepTheirResults(long seed) throws InterruptedException {
 		theClusterChangesNoResult(seed);
 	}

@@ -45,6 +45,7 @@ class JobWithoutLeaderTests {
 	private static final Instant SECOND_NIGHT = FIRST_NIGHT.plus(Duration.ofDays(1));
 
 	@Test
+	@Tag("long")
 	void theMissedRunIsMadeUpForUnlessTheWitnessHasVotedForAnotherGroup() {
 		try (Replica alone = new Replica(); Replica replaced = new Replica()) {
 			List<Replica> both = List.of(alone, replaced);

@@ -116,6 +116,7 @@ class TaskDeploymentTests {
 	}
 
 	@Test
+	@Tag("long")
 	void eachOfAThousandTasksRunsOnceIfTheOwnerStopsInTheMiddle() {
 		String cron = dailyIn(20);
 		TenantTasks tasks = tasks(IntStream.range(0, 999).mapToObj((i) -> new Tenant("t" + i, cron)).toList(), cron);
