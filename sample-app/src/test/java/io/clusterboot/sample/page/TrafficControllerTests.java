@@ -21,7 +21,7 @@ class TrafficControllerTests {
 	private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
 	@Test
-	@Tag("slow")
+	@Tag("long")
 	void returnsTheMessagesThatTwoMembersSendEachOther() {
 		try (ConfigurableApplicationContext one = start("");
 				ConfigurableApplicationContext other = start(address(one))) {

@@ -22,7 +22,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
  * Tests STOMP messages between two Chromium processes that are connected to different
  * members.
  */
-@Tag("slow")
+@Tag("long")
 class StompInBrowsersTests {
 
 	private static final HasTextOptions SOON = new HasTextOptions()

@@ -36,7 +36,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests the three members of the demo, and their dashboard in a browser.
  */
-@Tag("slow")
+@Tag("long")
 class ThreeNodeDemoTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -61,7 +61,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests that a {@link SpringInternal} that is missing affects only its own feature.
  */
-@Tag("slow")
+@Tag("long")
 @ExtendWith(PatchedSpring.class)
 @SuppressWarnings({ "UnusedMethod", "UnusedVariable" }) // Spring finds the methods
 class PatchedSpringTests {

@@ -27,7 +27,7 @@ class MembershipCommandTests {
 	private Path directory;
 
 	@Test
-	@Tag("slow")
+	@Tag("long")
 	@Tag("network")
 	void formsAClusterOfEachSystem() throws IOException {
 		Results results = measure("--measure=form");
@@ -37,7 +37,7 @@ class MembershipCommandTests {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("long")
 	@Tag("network")
 	void losesMembersAndReadsIdleProcesses() throws IOException {
 		Results results = measure("--system=clusterboot", "--measure=crash,leave,idle");

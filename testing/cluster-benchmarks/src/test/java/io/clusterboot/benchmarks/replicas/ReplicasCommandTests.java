@@ -42,7 +42,7 @@ class ReplicasCommandTests {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("long")
 	void recordsTheTurnsOfPekkoAndOfAPlainCache(@TempDir Path directory) throws IOException {
 		Path file = directory.resolve("results.jsonl");
 		assertThat(execute("--system=pekko,caffeine", "--measure=call,messages,hit", "--results=" + file))

@@ -83,6 +83,7 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
+	@Tag("long")
 	void aBusyClientGetsALoweredLimitAndTheOldOneAfterARollback() {
 		ApplicationContext old = route("api", 100).start();
 		assertThat(admitted(old, "/api", "ann", 10)).isEqualTo(10);
@@ -94,6 +95,7 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
+	@Tag("long")
 	void aRaisedLimitAdmitsTheDifferenceOnceWhileBothVersionsRun() {
 		ApplicationContext old = route("api", 5).start();
 		assertThat(admitted(old, "/api", "ann", 10)).isEqualTo(5);
@@ -105,6 +107,7 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
+	@Tag("long")
 	void aSecondRouteWithALimitRefillsNoBucket() {
 		this.properties.addAll(List.of("spring.config.import=classpath:login.yml", "accounts.url=no://op"));
 		assertThat(admitted(start(), "/login", "ann", 5)).isEqualTo(2);
@@ -112,6 +115,7 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
+	@Tag("long")
 	void aGatewayWithManyRoutesStarts() {
 		IntStream.range(0, 600).forEach((index) -> route("route" + index, 2));
 		assertThat(admitted(start(), "/route599", "ann", 5)).isEqualTo(2);
@@ -119,6 +123,7 @@ class WebFluxGatewayTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "5", "#{2 + 3}" })
+	@Tag("long")
 	void aDefaultFilterIsOneLimitForAllRoutes(String capacity) {
 		ApplicationContext gateway = defaultFilter(capacity).route("a", Stream.of("id=a"))
 			.route("b", Stream.empty())
@@ -130,6 +135,7 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
+	@Tag("long")
 	void aBusyClientGetsALoweredDefaultLimit() {
 		assertThat(admitted(defaultFilter("100").route("a", Stream.of("id=a")).start(), "/a", "ann", 1)).isEqualTo(1);
 		ApplicationContext updated = withoutRoutes().defaultFilter("5").route("a", Stream.of("id=a")).start();
@@ -153,6 +159,7 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
+	@Tag("long")
 	void routesThatShareAKeyKeepTheFirstLimit(CapturedOutput output) {
 		ApplicationContext gateway = route("login", 2).route("api", 100).start(OwnLimiter.class);
 		assertThat(admitted(gateway, "/login", "ann", 5)).isEqualTo(2);
@@ -163,6 +170,7 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
+	@Tag("long")
 	void aConfigurationBuilderIsRarelyCalled() {
 		ApplicationContext gateway = route("api", 1).start();
 		AtomicInteger loads = new AtomicInteger();
@@ -183,11 +191,13 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
+	@Tag("long")
 	void theLimiterOfTheApplicationMayDelegate() {
 		assertThat(admitted(route("login", 2).start(DelegatingLimiter.class), "/login", "ann", 5)).isEqualTo(2);
 	}
 
 	@Test
+	@Tag("long")
 	void aFilterMayNameTheLimiterOfBucket4j() {
 		Stream<String> limit = Stream.concat(limit(2), Stream.of("args.rate-limiter=#{@bucket4jRateLimiter}"));
 		route("login", Stream.concat(Stream.of("id=login"), filter(limit)));
@@ -195,6 +205,7 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
+	@Tag("long")
 	void routesWithoutAnIdShareTheBucketsOfTheirLimit() {
 		route("a", filter(limit(5))).route("b", filter(limit(100)));
 		ApplicationContext one = start();
@@ -204,6 +215,7 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
+	@Tag("long")
 	void routesInJavaHaveTheirOwnBuckets() {
 		ApplicationContext gateway = start(JavaRoutes.class);
 		assertThat(admitted(gateway, "/3", "ann", 5)).isEqualTo(3);
@@ -211,6 +223,7 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
+	@Tag("long")
 	void aRouteWithTheArgumentsOfRedisKeepsRedis() {
 		route("api", 2).route("old", Stream.concat(Stream.of("id=old"), filter(Stream.of("name=RequestRateLimiter",
 				"args.redis-rate-limiter.replenish-rate=7", "args.redis-rate-limiter.burst-capacity=7"))));

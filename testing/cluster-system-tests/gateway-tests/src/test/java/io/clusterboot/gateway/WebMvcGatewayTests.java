@@ -29,7 +29,7 @@ import static org.springframework.cloud.gateway.server.mvc.handler.GatewayRouter
 /**
  * Spring Cloud Gateway for Web MVC, whose application chooses the whole key.
  */
-@Tag("slow")
+@Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
 class WebMvcGatewayTests {
 

@@ -37,7 +37,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests the chat of the sample, which is the reference's example of server-sent events.
  */
-@Tag("slow")
+@Tag("long")
 class ChatPageTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

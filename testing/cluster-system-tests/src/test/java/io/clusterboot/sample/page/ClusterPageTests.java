@@ -356,6 +356,7 @@ class ClusterPageTests {
 	}
 
 	@Test
+	@Tag("long")
 	void redrawsOnlyWhatHasChangedAmongFiveHundredMembers() {
 		IntStream.rangeClosed(7004, 7500).forEach((member) -> this.cluster.put(member, MemberStatus.UP, "web"));
 		IntStream.range(0, 1000).forEach((number) -> this.cluster.record("up", "<b>entry</b> " + number));

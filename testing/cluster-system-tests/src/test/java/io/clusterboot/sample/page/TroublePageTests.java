@@ -181,6 +181,7 @@ class TroublePageTests {
 	}
 
 	@Test
+	@Tag("long")
 	void showsEachMemberReadablyOnAPhoneAndOnADesktop() {
 		this.cluster.unreachable(7002);
 		this.cluster.metadata(7003, Map.of(Member.STANDBY_KEY, "true"));

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs {@link DirectWriteStress} with the optimizing compiler, which other tests lack. It
  * reorders what threads do not synchronize. CI runs this on Java 17 and 25.
  */
-@Tag("slow")
+@Tag("long")
 class DirectWriteStressTests {
 
 	@Test

@@ -113,6 +113,7 @@ class GoodGuestTests {
 	}
 
 	@Test
+	@Tag("long")
 	void onlyAnApplicationThatTheClusterCanCallHasAReasonToRun() {
 		assertReason(this.application, null);
 		assertReason(this.application.withPropertyValues("clusterboot.seed-nodes=127.0.0.1:1"), null);
@@ -123,6 +124,7 @@ class GoodGuestTests {
 	}
 
 	@Test
+	@Tag("long")
 	void aLibraryJobOrAPlainListenerIsAReasonToRunButAClientIsNot() {
 		assertReason(this.application.withUserConfiguration(Client.class).withBean("ticker", Ticker.class), null);
 		assertReason(this.application.withBean("throttle", Throttle.class), null);

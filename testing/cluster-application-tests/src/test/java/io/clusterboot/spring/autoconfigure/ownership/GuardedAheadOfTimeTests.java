@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that {@link OnOneMember} guards an application that starts from generated code.
  */
-@Tag("slow")
+@Tag("long")
 class GuardedAheadOfTimeTests {
 
 	@Test

@@ -55,7 +55,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Pastes all properties that the replica report suggests into the file of an application,
  * and starts it again.
  */
-@Tag("slow")
+@Tag("long")
 class PastedAdviceTests {
 
 	/** The text between backticks, unless it is for another database. */

@@ -53,7 +53,7 @@ class SmallTypesTests {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("long")
 	void anyTypesEndEvenAndThenRest() {
 		for (int round = 0; round < 12; round++) {
 			this.hosts.clear();
