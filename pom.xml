@@ -436,16 +436,12 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- The formatter and Error Prone check all sources, and NullAway the main ones. Error Prone's warnings count in new sources only. Error Prone and NullAway read the compiler's internals, which .mvn/jvm.config opens to them. -->
+			<!-- For .ci/lint. The formatter and Error Prone check all sources, and NullAway the main ones. Error Prone and NullAway read the compiler's internals, which .mvn/jvm.config opens to them. -->
 			<id>lint</id>
 			<modules>
 				<module>testing/cluster-system-tests/discovery-applications</module>
 				<module>testing/cluster-system-tests/gateway-tests</module>
 			</modules>
-			<properties>
-				<!-- Error Prone stops at the first class with a warning. With false, it lists all of them. -->
-				<lint.failOnWarning>true</lint.failOnWarning>
-			</properties>
 			<build>
 				<pluginManagement>
 					<plugins>
@@ -457,6 +453,9 @@
 									<arg>-XDcompilePolicy=simple</arg>
 									<arg>--should-stop=ifError=FLOW</arg>
 									<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+									<!-- The warnings of old sources must not displace those of new ones. -->
+									<arg>-Xmaxwarns</arg>
+									<arg>100000</arg>
 								</compilerArgs>
 								<annotationProcessorPaths>
 									<path>
@@ -476,7 +475,7 @@
 									<id>default-compile</id>
 									<configuration>
 										<compilerArgs combine.children="append">
-											<arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/target/generated-sources/.* -Xep:BanSerializableRead:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.clusterboot -XepOpt:NullAway:UnannotatedSubPackages=io.clusterboot.internal.v1</arg>
+											<arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:BanSerializableRead:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.clusterboot -XepOpt:NullAway:UnannotatedSubPackages=io.clusterboot.internal.v1</arg>
 										</compilerArgs>
 									</configuration>
 								</execution>
@@ -484,7 +483,7 @@
 									<id>default-testCompile</id>
 									<configuration>
 										<compilerArgs combine.children="append">
-											<arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
+											<arg>-Xplugin:ErrorProne -Xep:NullAway:OFF</arg>
 										</compilerArgs>
 									</configuration>
 								</execution>
@@ -503,51 +502,6 @@
 								<goals>
 									<goal>validate</goal>
 								</goals>
-							</execution>
-						</executions>
-					</plugin>
-					<plugin>
-						<groupId>org.codehaus.mojo</groupId>
-						<artifactId>exec-maven-plugin</artifactId>
-						<version>3.6.4</version>
-						<executions>
-							<execution>
-								<id>link-new-sources</id>
-								<phase>process-test-sources</phase>
-								<goals>
-									<goal>exec</goal>
-								</goals>
-								<configuration>
-									<executable>${maven.multiModuleProjectDirectory}/.ci/link-new-sources</executable>
-									<arguments>
-										<argument>${project.build.directory}/new-sources</argument>
-									</arguments>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-compiler-plugin</artifactId>
-						<executions>
-							<execution>
-								<!-- javac cannot fail on the warnings of some files only, so it compiles the new ones, main and test, a second time. Nothing uses these classes. -->
-								<id>check-new-sources</id>
-								<phase>test-compile</phase>
-								<goals>
-									<goal>testCompile</goal>
-								</goals>
-								<configuration>
-									<compileSourceRoots>
-										<root>${project.build.directory}/new-sources</root>
-									</compileSourceRoots>
-									<outputDirectory>${project.build.directory}/new-sources/classes</outputDirectory>
-									<proc>none</proc>
-									<failOnWarning>${lint.failOnWarning}</failOnWarning>
-									<compilerArgs combine.children="append">
-										<arg>-Xplugin:ErrorProne -Xep:NullAway:OFF</arg>
-									</compilerArgs>
-								</configuration>
 							</execution>
 						</executions>
 					</plugin>
