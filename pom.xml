@@ -545,6 +545,29 @@
 			</properties>
 		</profile>
 		<profile>
+			<!-- The codec uses internals of Jackson, so .ci/boot-versions also tests it with the newest one. -->
+			<id>jackson-3.3</id>
+			<dependencyManagement>
+				<dependencies>
+					<dependency>
+						<groupId>tools.jackson.core</groupId>
+						<artifactId>jackson-core</artifactId>
+						<version>3.3.0</version>
+					</dependency>
+					<dependency>
+						<groupId>tools.jackson.core</groupId>
+						<artifactId>jackson-databind</artifactId>
+						<version>3.3.0</version>
+					</dependency>
+					<dependency>
+						<groupId>com.fasterxml.jackson.core</groupId>
+						<artifactId>jackson-annotations</artifactId>
+						<version>2.23</version>
+					</dependency>
+				</dependencies>
+			</dependencyManagement>
+		</profile>
+		<profile>
 			<!-- The Hibernate of another line of Spring Boot, for .ci/boot-versions. -->
 			<id>other-hibernate</id>
 			<activation>
