@@ -46,14 +46,8 @@ class ReleasedUpdateIT {
 
 	private static final int REQUESTS_PER_SECOND = 20;
 
-	/**
-	 * Lets a member pause for 9 s, as on a busy machine, before it counts as unreachable.
-	 * A graceful stop waits for none of the timeouts that this multiplies.
-	 */
-	static final int TIMEOUT_FACTOR = 3;
-
 	/** The time for which the work waits if a member has not understood a hand-over. */
-	static final Duration TAKEOVER = Duration.ofSeconds(8).multipliedBy(TIMEOUT_FACTOR);
+	static final Duration TAKEOVER = Duration.ofSeconds(8).multipliedBy(ClusterProcess.PATIENT_FACTOR);
 
 	/**
 	 * A new owner makes up only for the last run that it has missed. So this is longer
@@ -170,9 +164,7 @@ class ReleasedUpdateIT {
 
 	/** Lengthens the timeouts that a busy machine could reach. */
 	static void tolerateLoad(ClusterProcess node) {
-		node.with("--clusterboot.timeout-factor=" + TIMEOUT_FACTOR, "--clusterboot.messaging.ask-timeout=15s",
-				"--clusterboot.messaging.connect-timeout=15s",
-				"--clusterboot.cache.max-staleness=" + Customers.STALENESS_BOUND);
+		node.patient().with("--clusterboot.cache.max-staleness=" + Customers.STALENESS_BOUND);
 	}
 
 	private void replace(Fleet fleet, RequestLoad load, Customers customers, ClusterProcess node, Build build)
