@@ -23,6 +23,9 @@ class RemovalIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+	/** The leader may have removed the node before the node learns that it is DOWN. */
+	private static final String CAUSE = "this node was (declared DOWN|removed from the cluster)";
+
 	private static Fleet fleet;
 
 	/** Each test removes another node, and starts none. */
@@ -67,7 +70,7 @@ class RemovalIT {
 			fleet.awaitCluster(members, TIMEOUT);
 			assertThat(operated.report().orElseThrow().clusterId()).isEqualTo(clusterId);
 			assertThat(rejoining.log()).anySatisfy((line) -> assertThat(line)
-				.endsWith("Removed from the cluster: this node was declared DOWN. Rejoining in " + wait + " s"));
+				.containsPattern(CAUSE).endsWith("Rejoining in " + wait + " s"));
 		}
 		assertThat(rejoining.log()).as("log of the rejoining node")
 			.noneMatch((line) -> line.contains(rejoining.address() + " formed"));
@@ -93,12 +96,12 @@ class RemovalIT {
 		fleet.awaitCluster(members, TIMEOUT);
 		JsonNode endpoint = withoutCluster.get("/actuator/cluster").orElseThrow();
 		assertThat(endpoint.path("members")).isEmpty();
-		assertThat(endpoint.path("blockedBy").toString()).contains("this node was declared DOWN");
+		assertThat(endpoint.path("blockedBy").toString()).containsPattern(CAUSE);
 		assertThat(withoutCluster.answer("/")).map(HttpResponse::statusCode).contains(200);
 		assertThat(withoutCluster.answer("/actuator/health/liveness")).map(HttpResponse::statusCode).contains(200);
 		assertThat(withoutCluster.answer("/actuator/health/readiness")).map(HttpResponse::statusCode).contains(503);
 		assertThat(withoutCluster.answer("/actuator/health/cluster").orElseThrow().body()).contains("OUT_OF_SERVICE")
-			.contains("this node was declared DOWN");
+			.containsPattern(CAUSE);
 		Fleet.until(() -> withoutCluster.hasLogged("The application continues without a cluster"), TIMEOUT,
 				() -> withoutCluster + " logs that it continues");
 		Fleet.until(() -> !withoutCluster.isListening(), TIMEOUT, () -> withoutCluster + " closes its cluster port");
