@@ -80,6 +80,7 @@ class KotlinAndAgentsIT {
 	}
 
 	@Test
+	@Tag("long")
 	void aCoroutineSendsNoEventOfATransactionThatRollsBack() {
 		ClusterProcess sender = new ClusterProcess("kotlin-sender", JAR, List.of());
 		ClusterProcess receiver = new ClusterProcess("kotlin-receiver", JAR, List.of());

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 
 import io.clusterboot.system.UpgradeSteps.Kind;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Takes a cluster of each build through the same events, and compares what the endpoint,
  * the health indicator and the meters show. The present build may show more.
  */
+@Tag("long")
 class ReleasedEndpointIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);

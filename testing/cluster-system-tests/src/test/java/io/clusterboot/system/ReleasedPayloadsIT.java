@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * messages, calls of services and entities, and events. Each value must arrive exactly,
  * and so must a declared exception.
  */
+@Tag("long")
 class ReleasedPayloadsIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -29,7 +30,6 @@ class ReleasedPayloadsIT {
 	}
 
 	@Test
-	@Tag("long")
 	void eachValueArrivesExactlyByDefault(@TempDir Path directory) throws IOException {
 		exchangeValues(directory);
 	}

@@ -69,8 +69,8 @@ class RemovalIT {
 						.parseUnsignedLong(report.incarnation(rejoining.address())) > Long.parseUnsignedLong(before));
 			fleet.awaitCluster(members, TIMEOUT);
 			assertThat(operated.report().orElseThrow().clusterId()).isEqualTo(clusterId);
-			assertThat(rejoining.log()).anySatisfy((line) -> assertThat(line)
-				.containsPattern(CAUSE).endsWith("Rejoining in " + wait + " s"));
+			assertThat(rejoining.log())
+				.anySatisfy((line) -> assertThat(line).containsPattern(CAUSE).endsWith("Rejoining in " + wait + " s"));
 		}
 		assertThat(rejoining.log()).as("log of the rejoining node")
 			.noneMatch((line) -> line.contains(rejoining.address() + " formed"));
