@@ -2,7 +2,6 @@ package io.clusterboot.system;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 import tools.jackson.databind.JsonNode;
 
@@ -25,20 +24,6 @@ public record ClusterReport(JsonNode json) {
 
 	public boolean isPrimary() {
 		return this.json.path("primary").asBoolean();
-	}
-
-	/** Returns the number of observers in force, or 0 if the node is in no group. */
-	public int observers() {
-		return this.json.path("settings").path("inForce").path("observers").asInt(0);
-	}
-
-	/**
-	 * Returns the number of observers in the configuration of a member, if it differs
-	 * from the one in force.
-	 */
-	public OptionalInt wantedObservers(String address) {
-		JsonNode wanted = this.json.path("settings").path("wanted").path(address);
-		return wanted.isMissingNode() ? OptionalInt.empty() : OptionalInt.of(wanted.path("observers").asInt());
 	}
 
 	public int size() {

@@ -9,9 +9,6 @@ import java.time.Duration;
  */
 final class Defaults {
 
-	/** A member that is silent for this time is not yet suspected. */
-	static final Duration ACCEPTABLE_PAUSE = Duration.ofSeconds(3);
-
 	/**
 	 * Until all consider a silent member unreachable: a heartbeat interval, the
 	 * acceptable pause, 0.6 s until phi is 8, an indirect probe, and the gossip of the
@@ -44,9 +41,6 @@ final class Defaults {
 	 * search for other groups, a pause of up to 4 s, and 1 s for the join.
 	 */
 	static final Duration REJOIN = Duration.ofSeconds(15);
-
-	/** A joining node that has no agreement waits for this time. */
-	static final Duration WEAKLY_UP_AFTER = Duration.ofSeconds(7);
 
 	/** A call that is sent to a dead address waits for this time. */
 	static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
